@@ -67,10 +67,16 @@ async function fetchResponse(method, url, { body, purpose, token, requestId }) {
  */
 const SHARE_MS = 500;
 
-/** The recent reads that an identical read may join, by URL, purpose and token. @type {Map<string, Promise<Response>>} */
+/**
+ * The recent reads that an identical read may join, by URL, purpose and token.
+ * @type {Map<string, Promise<Response>>}
+ */
 const shareableReads = new Map();
 
-/** All reads that wait for their responses, however old. @type {Set<Promise<Response>>} */
+/**
+ * All reads that wait for their responses, however old.
+ * @type {Set<Promise<Response>>}
+ */
 const unansweredReads = new Set();
 
 /** Resolves when the reads that are on their way now have been answered, or have failed. */

@@ -29,10 +29,16 @@ async function askBrowser(ceremony, options) {
   }
 }
 
-/** Creates a passkey, and returns the credential for the server. @param {string} options */
+/**
+ * Creates a passkey, and returns the credential for the server.
+ * @param {string} options
+ */
 export const createPasskey = (options) => askBrowser("startRegistration", options);
 
-/** Signs in. For a person who is signed in, that is the confirmation. @param {boolean} isOwnDevice */
+/**
+ * Signs in. For a person who is signed in, that is the confirmation.
+ * @param {boolean} isOwnDevice
+ */
 export async function signInWithPasskey(isOwnDevice) {
   const { options } = await send("/access/sign-in/passkey/options", {});
   const credential = await askBrowser("startAuthentication", options);

@@ -46,7 +46,10 @@ export class ServiceUnavailableError extends Error {
   }
 }
 
-/** Safari 15 lacks `AbortSignal.timeout`. @param {number} ms */
+/**
+ * Safari 15 lacks `AbortSignal.timeout`.
+ * @param {number} ms
+ */
 function abortAfter(ms) {
   if (AbortSignal.timeout) return AbortSignal.timeout(ms);
   const controller = new AbortController();
@@ -113,7 +116,10 @@ function translateBuiltIn(text, from, to) {
   return fill(translations?.[to]) ?? text;
 }
 
-/** The replacer for `JSON.stringify`, which undoes `translateField`. @type {(key: string, value: unknown) => unknown} */
+/**
+ * The replacer for `JSON.stringify`, which undoes `translateField`.
+ * @type {(key: string, value: unknown) => unknown}
+ */
 const restoreBuiltIn = (key, value) =>
   typeof value === "string" && BUILT_IN_FIELD.test(key)
     ? translateBuiltIn(value, language, programme.languages[0])
@@ -189,7 +195,10 @@ const phone = { token: "", renewAt: 0 };
 
 export const isTokenDue = () => Date.now() >= phone.renewAt;
 
-/** The renewal that is under way. @type {Promise<Access["TokenResponse"]> | null} */
+/**
+ * The renewal that is under way.
+ * @type {Promise<Access["TokenResponse"]> | null}
+ */
 let renewal = null;
 
 /** Returns this phone's session, with a new token. Parallel requests share one renewal. */

@@ -32,13 +32,22 @@ const WATCH_INTERVAL_MS = 10_000;
 /** A user who has touched the page this recently is probably still at the screen. */
 const AT_WORK_MS = 5 * 60_000;
 
-/** The unit of a member without an open role. @type {Unit} */
+/**
+ * The unit of a member without an open role.
+ * @type {Unit}
+ */
 const NO_UNIT = { code: "", name: "", kind: "branch" };
 
-/** Whether the session has an open role, unlike an ordinary member's. @param {Session} session */
+/**
+ * Whether the session has an open role, unlike an ordinary member's.
+ * @param {Session} session
+ */
 export const isOfficer = (session) => session.unit.code !== NO_UNIT.code;
 
-/** `method` is how the person signed in, which a share-link user has not. @param {Session} session */
+/**
+ * `method` is how the person signed in, which a share-link user has not.
+ * @param {Session} session
+ */
 export const isShareLinkUser = (session) => session.method === null;
 
 /** @param {string} code */
@@ -53,7 +62,10 @@ function storeLinkToken() {
   sessionStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
 }
 
-/** Returns a share-link user's session, or null if the tab has no valid token from a link. @returns {Promise<Session | null>} */
+/**
+ * Returns a share-link user's session, or null if the tab has no valid token from a link.
+ * @returns {Promise<Session | null>}
+ */
 async function shareLinkSession() {
   const token = sessionStorage.getItem("token");
   if (!token) return null;
@@ -81,17 +93,26 @@ function sessionOf({ token, member_id: subject, method, roles, unit: code }) {
   return { unit, scopes: claimsOf(token).scope.split(" "), subject, roles, method };
 }
 
-/** The units in which the person has an open role. @param {Pick<Session, "roles">} session */
+/**
+ * The units in which the person has an open role.
+ * @param {Pick<Session, "roles">} session
+ */
 export const openUnits = ({ roles }) => [...new Set(roles.filter((role) => role.is_open).map((role) => role.unit))];
 
-/** Whether the person acts in a role on the unit's own board. @param {string} unit */
+/**
+ * Whether the person acts in a role on the unit's own board.
+ * @param {string} unit
+ */
 export const actsOnBoard = (unit) =>
   pinned?.unit === unit && pinned.roles.some((role) => role.unit === unit && programme.roles[role.role]?.board);
 
 /** @param {string} memberId */
 export const isSelf = (memberId) => pinned?.member_id === memberId;
 
-/** Remembers in which unit the person has chosen to act: for this tab, and as the default for new tabs. @param {string} unit */
+/**
+ * Remembers in which unit the person has chosen to act: for this tab, and as the default for new tabs.
+ * @param {string} unit
+ */
 export function rememberRole(unit) {
   for (const storage of [sessionStorage, localStorage]) storage.setItem("role", unit);
 }
@@ -168,7 +189,10 @@ export const canOpen = (session, route) =>
   route.scope.split(" ").every((scope) => session.scopes.includes(scope)) &&
   (!route.isPartyWide || session.unit.code === PARTY);
 
-/** For a narrow scope, the broader ones that include it. A token names only the broader one. @type {Record<string, string[]>} */
+/**
+ * For a narrow scope, the broader ones that include it. A token names only the broader one.
+ * @type {Record<string, string[]>}
+ */
 const INCLUDED_IN = {
   "membership:contacts": ["membership:personal"],
   "membership:welcome": ["membership:write"],
@@ -184,7 +208,10 @@ const INCLUDED_IN = {
  */
 export const hasScope = (scopes, scope) => scopes.some((held) => held === scope || INCLUDED_IN[scope]?.includes(held));
 
-/** As `hasScope`, for the page's own session. @param {string} scope */
+/**
+ * As `hasScope`, for the page's own session.
+ * @param {string} scope
+ */
 export const holdsScope = (scope) => pinned !== null && hasScope(sessionOf(pinned).scopes, scope);
 
 /** Opens the page for signing in, which leads back here. */

@@ -15,11 +15,17 @@ import { forgetUnsaved } from "./unsaved.js";
 
 const RENEW_MS = 30_000;
 
-/** @typedef {Access["PersonToken"]} Grant A token, with the roles of its holder. */
+/**
+ * A token, with the roles of its holder.
+ * @typedef {Access["PersonToken"]} Grant
+ */
 
 /** The token in use, which is pending during a renewal, and the time from which it must be renewed. */
 let current = { token: Promise.resolve(""), renewAt: 0 };
-/** The grant for which the page was rendered. Null while the page starts, and for a share-link user. @type {Grant | null} */
+/**
+ * The grant for which the page was rendered. Null while the page starts, and for a share-link user.
+ * @type {Grant | null}
+ */
 export let pinned = null;
 /** @type {Grant | null} */
 let latest = null;
@@ -46,7 +52,10 @@ export const claimsOf = (value) => JSON.parse(atob((value.split(".")[1] ?? "").r
 /** @param {Grant} grant */
 const rightsOf = (grant) => [grant.member_id, grant.unit, claimsOf(grant.token).scope].join();
 
-/** From now on, the page reloads if a renewal is for another person or has other rights. @param {Grant} grant */
+/**
+ * From now on, the page reloads if a renewal is for another person or has other rights.
+ * @param {Grant} grant
+ */
 export function pinGrant(grant) {
   pinned = grant;
 }
@@ -75,7 +84,10 @@ async function fetchGrant(unit) {
 /** Returns the last grant that this page got from access, or null. */
 export const latestGrant = () => latest;
 
-/** Signs requests with the previous page's token until a new grant has arrived, and returns the new grant. @param {Grant} previous */
+/**
+ * Signs requests with the previous page's token until a new grant has arrived, and returns the new grant.
+ * @param {Grant} previous
+ */
 export async function continueGrant(previous) {
   current = { token: Promise.resolve(previous.token), renewAt: Date.now() + RENEW_MS };
   const grant = await fetchGrant(previous.unit);
@@ -96,7 +108,10 @@ export function renewGrant(unit = pinned?.unit ?? null) {
   return grant;
 }
 
-/** Makes the next request renew the token, unless another token has replaced it already. @param {Promise<string>} token */
+/**
+ * Makes the next request renew the token, unless another token has replaced it already.
+ * @param {Promise<string>} token
+ */
 function discard(token) {
   if (current.token === token) current.renewAt = 0;
 }
@@ -107,7 +122,10 @@ export function getToken() {
   return current.token;
 }
 
-/** Signs requests with a share-link user's token, which is never renewed. @param {string} value */
+/**
+ * Signs requests with a share-link user's token, which is never renewed.
+ * @param {string} value
+ */
 export function useShareLinkToken(value) {
   current = { token: Promise.resolve(value), renewAt: Number.POSITIVE_INFINITY };
 }

@@ -8,7 +8,10 @@ const ATTRIBUTE = "data-unsaved";
 /** @type {(form: Element | null | undefined, isUnsaved: boolean) => void} */
 export const setUnsaved = (form, isUnsaved) => void form?.toggleAttribute(ATTRIBUTE, isUnsaved);
 
-/** A form's listener for `input`. @param {Event} event */
+/**
+ * A form's listener for `input`.
+ * @param {Event} event
+ */
 export const noteInput = ({ target }) => setUnsaved(/** @type {Element} */ (target).closest("form"), true);
 
 /** @param {ParentNode | undefined} within */

@@ -11,9 +11,15 @@ const MONTH_MS = 30 * DAY_MS;
 export const GENERATION_KEY = "visitor_turn";
 const readGeneration = () => Number(attempt(() => localStorage.getItem(GENERATION_KEY)) ?? 0);
 
-/** A stored value that expires. If the browser blocks storage, it lasts as long as the page. @template Value */
+/**
+ * A stored value that expires. If the browser blocks storage, it lasts as long as the page.
+ * @template Value
+ */
 export class Memory {
-  /** The copy that is used if storage is blocked. @type {string | null} */
+  /**
+   * The copy that is used if storage is blocked.
+   * @type {string | null}
+   */
   json = null;
 
   /**
@@ -26,7 +32,10 @@ export class Memory {
     this.lifetimeMs = lifetimeMs;
   }
 
-  /** Returns the value, or null. An expired or forgotten value is deleted. @returns {Value | null} */
+  /**
+   * Returns the value, or null. An expired or forgotten value is deleted.
+   * @returns {Value | null}
+   */
   read() {
     const json = attempt(() => window[this.storage].getItem(this.key), this.json);
     const { value = null, until = 0, turn = 0 } = JSON.parse(json ?? "{}");
@@ -36,7 +45,10 @@ export class Memory {
     return null;
   }
 
-  /** Stores a value and returns it. Null deletes what is stored. @param {Value | null} value */
+  /**
+   * Stores a value and returns it. Null deletes what is stored.
+   * @param {Value | null} value
+   */
   write(value) {
     const json =
       value === null ? null : JSON.stringify({ value, until: Date.now() + this.lifetimeMs, turn: readGeneration() });
@@ -46,7 +58,10 @@ export class Memory {
   }
 }
 
-/** Returns the result of using a storage, or `fallback` if it is blocked. @type {<T>(use: () => T, fallback?: T) => T | undefined} */
+/**
+ * Returns the result of using a storage, or `fallback` if it is blocked.
+ * @type {<T>(use: () => T, fallback?: T) => T | undefined}
+ */
 export function attempt(use, fallback) {
   try {
     return use();
@@ -62,24 +77,42 @@ export function attempt(use, fallback) {
  * @typedef {Person & {proof: string, form: string, at: number}} Confirmed
  */
 
-/** What was last typed in this tab. @type {Memory<Person>} */
+/**
+ * What was last typed in this tab.
+ * @type {Memory<Person>}
+ */
 export const typed = new Memory("sessionStorage", "visitor");
 
-/** The e-mail address that this browser has confirmed. All tabs share it, since a mail's link opens a new one. @type {Memory<Confirmed>} */
+/**
+ * The e-mail address that this browser has confirmed. All tabs share it, since a mail's link opens a new one.
+ * @type {Memory<Confirmed>}
+ */
 export const confirmed = new Memory("localStorage", "confirmed");
 
-/** The token of the member whose link brought the visitor, who may join days later. @type {Memory<string>} */
+/**
+ * The token of the member whose link brought the visitor, who may join days later.
+ * @type {Memory<string>}
+ */
 export const via = new Memory("localStorage", "via", MONTH_MS);
 
-/** The id of the conversation at the door that brought the visitor. @type {Memory<string>} */
+/**
+ * The id of the conversation at the door that brought the visitor.
+ * @type {Memory<string>}
+ */
 export const conversation = new Memory("sessionStorage", "conversation", MONTH_MS);
 
-/** Whether joining has signed somebody in on this browser. @type {Memory<boolean>} */
+/**
+ * Whether joining has signed somebody in on this browser.
+ * @type {Memory<boolean>}
+ */
 export const isSignedIn = new Memory("localStorage", "joined", 3 * MONTH_MS);
 
 /** @typedef {{token: string | null, unit: string, title: string, about: string, dates: string[], wantsMail: boolean}} Receipt */
 
-/** What this tab has sent, the latest first. A receipt holds no name or number. @type {Memory<Receipt[]>} */
+/**
+ * What this tab has sent, the latest first. A receipt holds no name or number.
+ * @type {Memory<Receipt[]>}
+ */
 export const receipts = new Memory("sessionStorage", "receipts", DAY_MS);
 
 export const visitor = () => typed.read() ?? confirmed.read();

@@ -10,10 +10,15 @@ const luminanceOf = (channels) =>
     return sum + weight * (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4);
   }, 0);
 
-/** Returns black or white. One of them has a contrast of at least 4.5 to any colour. @param {string} colour */
+/**
+ * Returns black or white. One of them has a contrast of at least 4.5 to any colour.
+ * @param {string} colour
+ */
 export const textColourOn = (colour) => (luminanceOf(channelsOf(colour)) > 0.18 ? "#000" : "#fff");
 
-/** @param {string} colour As `#rrggbb`. */
+/**
+ * @param {string} colour As `#rrggbb`.
+ */
 export function applyColour(colour) {
   const { style } = document.documentElement;
   style.setProperty("--brand", colour);

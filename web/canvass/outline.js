@@ -6,7 +6,10 @@ const METRES_PER_DEGREE = 111_320;
 
 /** @typedef {Campaign["GeoPolygon"][]} Borders */
 
-/** Returns west, south, east and north. @param {Borders} borders */
+/**
+ * Returns west, south, east and north.
+ * @param {Borders} borders
+ */
 export function boundsOfBorders(borders) {
   const points = borders.flatMap(({ coordinates }) => coordinates[0]);
   const extreme = (/** @type {Math["min"]} */ pick) =>
@@ -14,7 +17,10 @@ export function boundsOfBorders(borders) {
   return [...extreme(Math.min), ...extreme(Math.max)];
 }
 
-/** Returns the size of the borders in metres, and a function that renders some of them. @param {Borders} all */
+/**
+ * Returns the size of the borders in metres, and a function that renders some of them.
+ * @param {Borders} all
+ */
 export function project(all) {
   const [west, south, east, north] = boundsOfBorders(all);
   const narrowing = Math.cos((north * Math.PI) / 180);

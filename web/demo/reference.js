@@ -6,7 +6,8 @@
 import { COURSE } from "./course.js";
 
 /**
- * @typedef {object} Operation The parts of an OpenAPI operation that hold its example.
+ * The parts of an OpenAPI operation that hold its example.
+ * @typedef {object} Operation
  * @property {string} operationId
  * @property {{name: string, example?: unknown}[]} [parameters]
  * @property {{content: {"application/json": {example: unknown}}}} [requestBody]
@@ -16,7 +17,10 @@ import { COURSE } from "./course.js";
 const EXAMPLE_BRANCH = "1280";
 const NO_OPERATIONS = "This service serves only Samtal's own pages and services, so it has no operation to try.";
 
-/** Sends a GET, or a POST if there is a body. @type {(url: string, token?: string, body?: object) => Promise<any>} */
+/**
+ * Sends a GET, or a POST if there is a body.
+ * @type {(url: string, token?: string, body?: object) => Promise<any>}
+ */
 async function send(url, token, body) {
   const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
   const response = await fetch(url, body ? { method: "POST", headers, body: JSON.stringify(body) } : { headers });
@@ -26,7 +30,10 @@ async function send(url, token, body) {
 /** @type {() => Promise<Access["DemoTokenResponse"]>} */
 const fetchGrant = () => send("/access/demo-token", "", {});
 
-/** Returns the items of all pages of a list. @type {(url: string, token: string) => Promise<any[]>} */
+/**
+ * Returns the items of all pages of a list.
+ * @type {(url: string, token: string) => Promise<any[]>}
+ */
 async function readAll(url, token) {
   let page = await send(`${url}&limit=500`, token);
   const items = page.items ?? [];
@@ -37,7 +44,10 @@ async function readAll(url, token) {
   return items;
 }
 
-/** Returns the id of a member of the branch who has not completed the course. @param {Access["DemoTokenResponse"]} grant */
+/**
+ * Returns the id of a member of the branch who has not completed the course.
+ * @param {Access["DemoTokenResponse"]} grant
+ */
 async function findParticipant({ token, units: [unit] }) {
   const [members, completions] = await Promise.all([
     readAll(`/membership/members?unit=${unit}&status=member`, token),
@@ -47,7 +57,10 @@ async function findParticipant({ token, units: [unit] }) {
   return members.find(({ id }) => !completedIds.includes(id))?.id;
 }
 
-/** The bodies have no id, so that each "Execute" is a new request. @type {(operation: Operation, grant: Access["DemoTokenResponse"]) => Promise<void>} */
+/**
+ * The bodies have no id, so that each "Execute" is a new request.
+ * @type {(operation: Operation, grant: Access["DemoTokenResponse"]) => Promise<void>}
+ */
 async function adaptExample({ operationId, parameters = [], requestBody }, grant) {
   const [unit] = grant.units;
   // The demo is always Swedish, and Swedish dates have the API's format.

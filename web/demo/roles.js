@@ -23,7 +23,10 @@ let onChange = () => {};
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
 
-/** The demo has a chair at each level, so a chair's key includes the level. @param {Access["DemoRole"]} role */
+/**
+ * The demo has a chair at each level, so a chair's key includes the level.
+ * @param {Access["DemoRole"]} role
+ */
 function keyOf({ role, unit }) {
   if (!isLeader(role)) return role;
   if (unit === "SE") return "party_chair";
@@ -67,7 +70,10 @@ async function poll() {
 
 export const describeProgress = () => t("progress", { share: formatPercent(demo.progress) });
 
-/** What a role's button says under its title. @param {Role} role */
+/**
+ * What a role's button says under its title.
+ * @param {Role} role
+ */
 export const describeRole = ({ key, about, is_ready }) =>
   demo.chosen === key ? t(is_ready ? "opening" : "waiting") : about;
 

@@ -3,7 +3,10 @@
 import { t } from "../texts/app/index.js";
 import { FIRST_LEADER, roleInSentence } from "../texts/roles.js";
 
-/** Returns the reasons as short texts, the most serious first. @param {Membership["NeedResponse"]} need */
+/**
+ * Returns the reasons as short texts, the most serious first.
+ * @param {Membership["NeedResponse"]} need
+ */
 export function reasonsOf(need) {
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length

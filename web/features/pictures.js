@@ -24,7 +24,10 @@ const MAX_LOSSLESS_LENGTH = 1_000_000;
 const MAX_SIDE_PIXELS = 2400;
 const MAX_ENCODED_LENGTH = 4_000_000;
 
-/** Returns a data URL of the picture as the browser shows it, in a size that the service accepts. @param {File} file */
+/**
+ * Returns a data URL of the picture as the browser shows it, in a size that the service accepts.
+ * @param {File} file
+ */
 async function redrawPicture(file) {
   const image = new Image();
   image.src = await readAsUrl(file);
@@ -51,7 +54,10 @@ const readAsUrl = (file) =>
     reader.readAsDataURL(file);
   });
 
-/** Returns a file in base64. An SVG is sent as it is, and the service refuses it. @param {File} file */
+/**
+ * Returns a file in base64. An SVG is sent as it is, and the service refuses it.
+ * @param {File} file
+ */
 async function encode(file) {
   const url = await (file.type === "image/svg+xml" ? readAsUrl(file) : redrawPicture(file)).catch(() => "");
   const [, encoded] = url.split(",");

@@ -13,7 +13,10 @@ export async function fetchTopics() {
   return topics.filter((topic) => !topic.alias_of && !topic.retired).map((topic) => topic.word);
 }
 
-/** Returns the choices of a menu, in the order of the user's alphabet. @param {string[]} words */
+/**
+ * Returns the choices of a menu, in the order of the user's alphabet.
+ * @param {string[]} words
+ */
 export const topicOptions = (words) =>
   words.map((value) => ({ value, label: capitalise(topicName(value)) })).sort((a, b) => compareTexts(a.label, b.label));
 

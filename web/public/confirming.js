@@ -39,7 +39,10 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
 
 /** @typedef {{token: string, email?: string, requestId?: string, isOverLimit?: boolean, at: number}} Pending */
 
-/** What was sent and awaits its code. A phone may drop the page while its owner reads mail. @type {stored.Memory<Pending>} */
+/**
+ * What was sent and awaits its code. A phone may drop the page while its owner reads mail.
+ * @type {stored.Memory<Pending>}
+ */
 const pending = new stored.Memory("sessionStorage", `pending ${formName}`);
 
 const NO_ATTEMPT = { token: "", content: "" };
@@ -73,7 +76,10 @@ function waitForCode(sent) {
 async function thankSigner() {
   lastAttempt = NO_ATTEMPT;
   showStep("signed", { count: null });
-  /** The cached page's count lacks this signature. @type {Membership["PetitionResponse"] | null} */
+  /**
+   * The cached page's count lacks this signature.
+   * @type {Membership["PetitionResponse"] | null}
+   */
   const petition = await callApi(`/membership/petitions/${petitionId}`).catch(() => null);
   if (petition) update({ count: (petition.online + petition.paper).toLocaleString(language) });
 }
@@ -122,7 +128,10 @@ forms.sign = async (form) => {
   else waitForCode({ token: body.token, email: request.email, at: Date.now() });
 };
 
-/** Also says who can help, if the contact address can be read. @param {string} unit */
+/**
+ * Also says who can help, if the contact address can be read.
+ * @param {string} unit
+ */
 async function explainMinimumAge(unit) {
   const contact = await callApi(`/membership/units/${unit}/contact-address`).catch(() => null);
   showInBranch("young", unit, { contact: contact?.email, mailto: `mailto:${contact?.email}` });
@@ -208,7 +217,10 @@ actions.startAgain = () => {
   showStep(null); // The first step.
 };
 
-/** Shows what a mail's link is about to confirm, and waits for a tap. @type {(form_id: string, code: string) => Promise<void>} */
+/**
+ * Shows what a mail's link is about to confirm, and waits for a tap.
+ * @type {(form_id: string, code: string) => Promise<void>}
+ */
 async function openLink(form_id, code) {
   let preview;
   try {

@@ -25,7 +25,10 @@ import {
   update,
 } from "./view.js";
 
-/** A request that got no response, and may have arrived. @type {Memory<{id: string, token: string, content: string}>} */
+/**
+ * A request that got no response, and may have arrived.
+ * @type {Memory<{id: string, token: string, content: string}>}
+ */
 const unanswered = new Memory("sessionStorage", "unanswered");
 
 /**

@@ -39,13 +39,22 @@ const TIMEOUT_MS = 15_000;
 /** @type {Page} */
 export const pageData = JSON.parse(document.querySelector("#page")?.textContent ?? "");
 
-/** What a tap on `data-action` does. @type {Record<string, (button: HTMLElement) => unknown>} */
+/**
+ * What a tap on `data-action` does.
+ * @type {Record<string, (button: HTMLElement) => unknown>}
+ */
 export const actions = {};
 
-/** What sending a `data-form` does. @type {Record<string, (form: HTMLFormElement) => unknown>} */
+/**
+ * What sending a `data-form` does.
+ * @type {Record<string, (form: HTMLFormElement) => unknown>}
+ */
 export const forms = {};
 
-/** Functions that complete a step when it has been shown. @type {(() => void)[]} */
+/**
+ * Functions that complete a step when it has been shown.
+ * @type {(() => void)[]}
+ */
 export const onShow = [];
 
 /** @type {(selector: string, root?: ParentNode) => HTMLElement[]} */
@@ -60,14 +69,20 @@ export const textOf = (form, name) => fieldOf(form, name)?.value.trim() ?? "";
 /** @type {(form: HTMLFormElement, name: string) => boolean} */
 export const isChecked = (form, name) => new FormData(form).has(name);
 
-/** Returns the name of a branch that the form offers. @type {(form: HTMLFormElement, unit: string) => string} */
+/**
+ * Returns the name of a branch that the form offers.
+ * @type {(form: HTMLFormElement, unit: string) => string}
+ */
 export const offeredBranchName = (form, unit) =>
   all("[name=unit] option", form).find((option) => option.getAttribute("value") === unit)?.textContent ?? "";
 
 /** @param {string} name */
 export const findForm = (name) => /** @type {HTMLFormElement | undefined} */ (all(`[data-form=${name}]`)[0]);
 
-/** Returns a copy of a `<template>` of the page. @param {string} id */
+/**
+ * Returns a copy of a `<template>` of the page.
+ * @param {string} id
+ */
 export const copyOf = (id) =>
   document.importNode(/** @type {HTMLTemplateElement} */ (document.querySelector(`template#${id}`)).content, true);
 
@@ -93,7 +108,10 @@ const firstStep = [...main.children];
 /** @type {Values} */
 const state = {};
 
-/** Changes values, and brings the visible step up to date. @param {Values} [values] */
+/**
+ * Changes values, and brings the visible step up to date.
+ * @param {Values} [values]
+ */
 export function update(values = {}) {
   // `interest.js` renders the list of what the visitor has sent anew in `onShow`. Empty it first, or `fill` would change it.
   for (const receipts of all("[data-receipts]")) receipts.replaceChildren();
@@ -101,7 +119,10 @@ export function update(values = {}) {
   for (const complete of onShow) complete();
 }
 
-/** Shows the step in a template, or with null the first step. @type {(id: string | null, values?: Values) => void} */
+/**
+ * Shows the step in a template, or with null the first step.
+ * @type {(id: string | null, values?: Values) => void}
+ */
 export function showStep(id, values) {
   main.replaceChildren(...(id ? [copyOf(id)] : firstStep));
   update(values);
@@ -153,7 +174,10 @@ export async function callApi(path, body, headers = {}) {
   throw new Refusal(result.type, Object.keys(result.errors ?? {}));
 }
 
-/** Marks a field as invalid, and shows the error that the server has rendered beside it. @param {Field} field */
+/**
+ * Marks a field as invalid, and shows the error that the server has rendered beside it.
+ * @param {Field} field
+ */
 function markInvalid(field) {
   const [error] = all(`#${field.id}-error`);
   field.setAttribute("aria-invalid", "true");
@@ -162,14 +186,20 @@ function markInvalid(field) {
   if (error) error.hidden = false;
 }
 
-/** Returns a field's label with its error, for the alert. @param {Field} field */
+/**
+ * Returns a field's label with its error, for the alert.
+ * @param {Field} field
+ */
 function describeInvalid(field) {
   const [error] = all(`#${field.id}-error`);
   const label = field.labels?.[0]?.firstChild?.textContent?.trim().replace(/\.$/, "");
   return `${label}: ${error?.textContent ?? ""}`;
 }
 
-/** Moves the focus to an alert that names each faulty field. @type {(form: HTMLFormElement, refusal: Refusal) => void} */
+/**
+ * Moves the focus to an alert that names each faulty field.
+ * @type {(form: HTMLFormElement, refusal: Refusal) => void}
+ */
 function explain(form, { code, fields }) {
   const hasOwnSentence = Boolean(pageData.errors[code]);
   const faulty = hasOwnSentence ? [] : fields.flatMap((name) => fieldOf(form, name) ?? []);
@@ -182,7 +212,10 @@ function explain(form, { code, fields }) {
   alert.focus();
 }
 
-/** Checks a form and sends it. A second tap is ignored while the first is under way. @param {HTMLFormElement} form */
+/**
+ * Checks a form and sends it. A second tap is ignored while the first is under way.
+ * @param {HTMLFormElement} form
+ */
 export async function submit(form) {
   if (form.hasAttribute("aria-busy")) return;
   for (const error of all(".error", form)) error.hidden = true;
@@ -208,7 +241,10 @@ export async function submit(form) {
   }
 }
 
-/** Returns a value after the link's `#`, without what a mail program has added. @param {string} name */
+/**
+ * Returns a value after the link's `#`, without what a mail program has added.
+ * @param {string} name
+ */
 export const getHashParam = (name) =>
   new RegExp(`(?:[#&;]|%26)${name}(?:=|%3D)([\\w-]*)`, "i").exec(location.hash)?.[1] ?? null;
 
@@ -218,7 +254,10 @@ export function newId() {
   return hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-");
 }
 
-/** Shows the visitor's name, and keeps the details for the next form. @param {import("../api/visitor.js").Person} [person] */
+/**
+ * Shows the visitor's name, and keeps the details for the next form.
+ * @param {import("../api/visitor.js").Person} [person]
+ */
 export function remember(person) {
   if (person) typed.write(person);
   const { name = "", email = null, phone = null } = visitor() ?? {};

@@ -15,7 +15,10 @@ import { mayDiscard, mayLeave } from "../ui/leaving.js";
 import { runMutation } from "../ui/mutation.js";
 import { createResource } from "../ui/resource.js";
 
-/** @typedef {() => Promise<unknown>} Close Closes the dialog that holds a button. Left open, it would cover a failure's toast. */
+/**
+ * Closes the dialog that holds a button. Left open, it would cover a failure's toast.
+ * @typedef {() => Promise<unknown>} Close
+ */
 
 export const renderLanguageButton = () =>
   nextLanguage &&
@@ -33,7 +36,10 @@ const rolesIn = ({ roles }, unit) => roles.filter((role) => role.is_open && role
 /** @param {HeldRole[]} roles */
 const roleNames = (roles) => roles.map((role) => roleName(role.role)).join(", ");
 
-/** Opens the first page of the roles in a unit. @param {string} unit */
+/**
+ * Opens the first page of the roles in a unit.
+ * @param {string} unit
+ */
 export function switchRole(unit) {
   if (!mayLeave()) return;
   rememberRole(unit);

@@ -58,7 +58,10 @@ function createPasskeyView(isOwnDevice) {
 /** `/start` reports here when the provider has sent the person back. */
 const confirmations = new BroadcastChannel("confirmation");
 
-/** The provider's page opens in another tab, so that this one keeps its input. @type {View} */
+/**
+ * The provider's page opens in another tab, so that this one keeps its input.
+ * @type {View}
+ */
 const renderSingleSignOnView = (close) => {
   const useSingleSignOn = () => {
     confirmations.onmessage = () => close(true);

@@ -23,7 +23,10 @@ const LIFETIME_MS = 10_000;
 /** @type {Memory<Handover>} */
 const stored = new Memory("sessionStorage", "handover", LIFETIME_MS);
 
-/** From now on, a tap on a link in a menu or among the tabs stores a handover. @param {Handover["namedUnit"]} namedUnit */
+/**
+ * From now on, a tap on a link in a menu or among the tabs stores a handover.
+ * @param {Handover["namedUnit"]} namedUnit
+ */
 export function handOverOnTap(namedUnit) {
   addEventListener("click", ({ target }) => {
     const link = target instanceof Element && target.closest(".menu a, .shortcuts a, .tabs a");

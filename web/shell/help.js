@@ -15,10 +15,16 @@ import { buildUrl } from "../ui/url.js";
 /** @typedef {[tag: string, children: (string | Markup)[], linkedSection?: string]} Markup */
 /** @typedef {{name: string, language: string, blocks: [heading: Markup, ...rest: Markup[]]}} Section */
 
-/** The dialog's own title is the `h2`. @type {Record<string, string>} */
+/**
+ * The dialog's own title is the `h2`.
+ * @type {Record<string, string>}
+ */
 const HEADINGS = { h1: "h3", h2: "h3", h3: "h3" };
 
-/** Returns no sections for a language without guides. @type {(code: string) => Promise<Section[]>} */
+/**
+ * Returns no sections for a language without guides.
+ * @type {(code: string) => Promise<Section[]>}
+ */
 async function fetchSections(code) {
   const response = await fetch(new URL(`../help/${code}.json`, import.meta.url)).catch(() => null);
   if (response?.status === 404) return [];
@@ -29,7 +35,10 @@ async function fetchSections(code) {
 /** @param {string} name */
 const guideOf = (name) => name.split("#")[0];
 
-/** Returns all sections of the guide that has the named one, in English unless it is translated. @param {string} name */
+/**
+ * Returns all sections of the guide that has the named one, in English unless it is translated.
+ * @param {string} name
+ */
 async function fetchGuide(name) {
   const isInGuide = (/** @type {Section} */ section) => guideOf(section.name) === guideOf(name);
   const translated = (await fetchSections(language)).filter(isInGuide);
@@ -61,7 +70,10 @@ function headingOf(section) {
 /** @param {Section} section */
 const isSubsection = (section) => headingOf(section).tag === "h3";
 
-/** Returns a section, and those of the `later` ones that are its subsections. @type {(first: Section, later: Section[]) => Section[]} */
+/**
+ * Returns a section, and those of the `later` ones that are its subsections.
+ * @type {(first: Section, later: Section[]) => Section[]}
+ */
 function withSubsections(first, later) {
   const sections = [first];
   if (isSubsection(first)) return sections;
@@ -72,7 +84,10 @@ function withSubsections(first, later) {
   return sections;
 }
 
-/** Renders a section with its subsections, and links to the rest of its guide. @type {(name: string, open: (name: string) => unknown) => Promise<unknown>} */
+/**
+ * Renders a section with its subsections, and links to the rest of its guide.
+ * @type {(name: string, open: (name: string) => unknown) => Promise<unknown>}
+ */
 async function renderSection(name, open) {
   const guide = await fetchGuide(name);
   const [first, ...later] = guide.slice(guide.findIndex((section) => section.name === name));

@@ -34,7 +34,10 @@ async function openPublic(route, context) {
   mount(publicShell(screen.default(context)));
 }
 
-/** Whether the URL's `?unit=` is another unit than the session's. @type {(session: Session, code: string | null) => code is string} */
+/**
+ * Whether the URL's `?unit=` is another unit than the session's.
+ * @type {(session: Session, code: string | null) => code is string}
+ */
 const namesOtherUnit = (session, code) => Boolean(code) && code !== session.unit.code;
 
 /**
@@ -148,7 +151,10 @@ async function start() {
   }
 }
 
-/** After the first click of a double click, something else may be under the pointer. @param {MouseEvent} event */
+/**
+ * After the first click of a double click, something else may be under the pointer.
+ * @param {MouseEvent} event
+ */
 function ignoreSecondClick(event) {
   const controls = ".ds-button:not([data-repeatable]), .hits button, .entry, main a";
   if (event.detail < 2 || !(event.target instanceof Element && event.target.closest(controls))) return;

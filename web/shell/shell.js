@@ -35,7 +35,10 @@ const renderFooter = () =>
 /** The organisation's name, with the town if the page is about one branch. */
 const publicName = () => (organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal"));
 
-/** For a visitor who has not signed in. @type {(view: () => Content) => () => Content} */
+/**
+ * For a visitor who has not signed in.
+ * @type {(view: () => Content) => () => Content}
+ */
 export const publicShell = (view) => () =>
   html`
   <div class="public">
@@ -50,7 +53,10 @@ export const publicShell = (view) => () =>
   </div>
   ${dialogs(renderToast)}`;
 
-/** The entries of a member's own pages. @param {OfficerRoute} current */
+/**
+ * The entries of a member's own pages.
+ * @param {OfficerRoute} current
+ */
 const ownEntries = (current) =>
   ROUTES.flatMap((route) =>
     route.scope === "me" && route.ownIcon

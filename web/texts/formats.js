@@ -7,7 +7,10 @@ import { wallClock } from "./wall_clock.js";
 const timeZone = programme.country.time_zone;
 const DAY_MS = 86_400_000;
 
-/** @typedef {string | number | Date} When A day (`2026-09-22`) or an instant. */
+/**
+ * A day (`2026-09-22`) or an instant.
+ * @typedef {string | number | Date} When
+ */
 
 /** @type {Map<string, Intl.DateTimeFormat>} */
 const formats = new Map();
@@ -26,32 +29,53 @@ export function formatDate(when, options, region = locale) {
   return format.format(new Date(when));
 }
 
-/** `22 sep. 2026`, or `sep. 2026` for a month and `2026` for a year. @param {When} when */
+/**
+ * `22 sep. 2026`, or `sep. 2026` for a month and `2026` for a year.
+ * @param {When} when
+ */
 export function formatDay(when) {
   if (typeof when !== "string" || when.length >= 10)
     return formatDate(when, { day: "numeric", month: "short", year: "numeric" });
   return when.length === 4 ? when : formatDate(`${when}-01`, { month: "short", year: "numeric" });
 }
 
-/** The earliest day that a day, a month, a year or an unknown date may mean. @param {string | null} date */
+/**
+ * The earliest day that a day, a month, a year or an unknown date may mean.
+ * @param {string | null} date
+ */
 export const firstDay = (date) => `${date ?? "1900"}-01-01`.slice(0, 10);
 
-/** `tisdag 22 september`, with the year unless it is this one. @param {When} when */
+/**
+ * `tisdag 22 september`, with the year unless it is this one.
+ * @param {When} when
+ */
 export function formatLongDay(when) {
   const year = dayOf(when).startsWith(String(thisYear())) ? undefined : "numeric";
   return formatDate(when, { weekday: "long", day: "numeric", month: "long", year });
 }
 
-/** `18:00` @param {When} when */
+/**
+ * `18:00`
+ * @param {When} when
+ */
 export const formatTime = (when) => formatDate(when, { hour: "2-digit", minute: "2-digit" });
 
-/** `22 sep. 2026 18:00` @param {When} when */
+/**
+ * `22 sep. 2026 18:00`
+ * @param {When} when
+ */
 export const formatInstant = (when) => `${formatDay(when)} ${formatTime(when)}`;
 
-/** The day as the API and date fields write it: `2026-09-22`. @param {When} when */
+/**
+ * The day as the API and date fields write it: `2026-09-22`.
+ * @param {When} when
+ */
 export const dayOf = (when) => wallClock(when).slice(0, 10);
 
-/** The time as time fields write it: `18:00`. @param {When} when */
+/**
+ * The time as time fields write it: `18:00`.
+ * @param {When} when
+ */
 export const timeOf = (when) => wallClock(when).slice(11, 16);
 
 export const today = () => dayOf(Date.now());
@@ -90,13 +114,19 @@ export function formatNumber(value) {
   return numbers.format(value);
 }
 
-/** `61 %` for 0.61, and `99 %` for 0.996, because "100 %" would say that nothing is missing. @param {number} share */
+/**
+ * `61 %` for 0.61, and `99 %` for 0.996, because "100 %" would say that nothing is missing.
+ * @param {number} share
+ */
 export function formatPercent(share) {
   const shown = share < 1 ? Math.min(share, 0.99) : share;
   return shown.toLocaleString(locale, { style: "percent" });
 }
 
-/** `070-174 06 11`, as the country writes it. A foreign number is left as it is. @param {string} number */
+/**
+ * `070-174 06 11`, as the country writes it. A foreign number is left as it is.
+ * @param {string} number
+ */
 export function formatPhone(number) {
   const { prefix, formats } = programme.phones;
   if (!number.startsWith(prefix)) return number;
@@ -114,11 +144,17 @@ export function compareTexts(first, second) {
   return collator.compare(first, second);
 }
 
-/** A language's name, in the user's language. @param {string} code */
+/**
+ * A language's name, in the user's language.
+ * @param {string} code
+ */
 export const languageName = (code, reader = locale) =>
   capitalise(new Intl.DisplayNames(reader, { type: "language" }).of(code) ?? code);
 
-/** `Tyskland` for `DE`. @param {string} code */
+/**
+ * `Tyskland` for `DE`.
+ * @param {string} code
+ */
 export const countryName = (code, reader = locale) =>
   new Intl.DisplayNames(reader, { type: "region" }).of(code) ?? code;
 

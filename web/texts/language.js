@@ -23,7 +23,10 @@ export function switchLanguage() {
   location.reload();
 }
 
-/** Returns one of the programme's texts in the user's language. @param {Record<string, string> | null | undefined} texts */
+/**
+ * Returns one of the programme's texts in the user's language.
+ * @param {Record<string, string> | null | undefined} texts
+ */
 export const translate = (texts) => texts?.[language] ?? "";
 
 /**

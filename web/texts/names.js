@@ -3,7 +3,10 @@
 import { translate } from "./language.js";
 import { programme } from "./programme.js";
 
-/** Head office's own topics, and those that the programme has dropped, are shown as they are stored. @param {string} word */
+/**
+ * Head office's own topics, and those that the programme has dropped, are shown as they are stored.
+ * @param {string} word
+ */
 export const topicName = (word) => translate(programme.topics[word]) || word.replaceAll("_", " ");
 
 /** @param {string} kind */
@@ -23,6 +26,9 @@ export const withLabels = (words) =>
 /** @type {<T>(value: (language: string) => T) => Record<string, T>} */
 export const byLanguage = (value) => Object.fromEntries(programme.languages.map((code) => [code, value(code)]));
 
-/** @type {(label: string, language: string) => string} Returns the label of a field that has a twin for each language. */
+/**
+ * Returns the label of a field that has a twin for each language.
+ * @type {(label: string, language: string) => string}
+ */
 export const inLanguage = (label, language) =>
   programme.languages.length > 1 ? `${label} (${programme.language_names[language]})` : label;

@@ -1,13 +1,17 @@
 /** What the organisation has decided. Access writes it into each page, in `services/access/pages/programme.py`. */
 
 /** @typedef {Mail["TemplateResponse"]["language"]} Language */
-/** @typedef {Record<string, string>} Translated A text by language. */
+/**
+ * A text by language.
+ * @typedef {Record<string, string>} Translated
+ */
 /** @typedef {{name: Translated, responsibilities: string[], board: boolean, elected: boolean, expected_in: string[], single: boolean}} Role */
 /** @typedef {"decides" | "elects" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} ActivityRule */
 /** @typedef {{name: Translated, about: Translated | null} & Record<ActivityRule, boolean>} ActivityKind */
 
 /**
- * @typedef {object} Programme The volunteer's page has only the properties up to `roles`.
+ * The volunteer's page has only the properties up to `roles`.
+ * @typedef {object} Programme
  * @property {[Language, ...Language[]]} languages The first is the default.
  * @property {Record<string, string>} language_names Each language's name for itself.
  * @property {Record<string, string>} locales By language.
@@ -41,7 +45,10 @@ export const programme = JSON.parse(document.querySelector("#programme")?.textCo
 
 export const { addresses: publicPaths } = programme;
 
-/** Whether a source, group or field applies. A programme can leave out these two. @param {string} name */
+/**
+ * Whether a source, group or field applies. A programme can leave out these two.
+ * @param {string} name
+ */
 export const isInUse = (name) =>
   ({ union: programme.features.trade_unions, personal_number: programme.country.personal_number !== null })[name] ??
   true;

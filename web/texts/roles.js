@@ -31,8 +31,14 @@ export const ROLES = Object.keys(programme.roles);
 /** The role that a unit without a leader lacks. */
 export const FIRST_LEADER = ROLES.find(isLeader) ?? "";
 
-/** A role's name inside a sentence. @param {string} role */
+/**
+ * A role's name inside a sentence.
+ * @param {string} role
+ */
 export const roleInSentence = (role) => translate(programme.roles[role]?.name) || role.replaceAll("_", " ");
 
-/** A role's name by itself. @param {string} role */
+/**
+ * A role's name by itself.
+ * @param {string} role
+ */
 export const roleTitle = (role) => capitalise(roleInSentence(role));

@@ -14,7 +14,10 @@ import { currentSectionTabs, helpButton } from "./layout.js";
 
 const FACE_TINTS = ["violet", "blue", "green"];
 
-/** A phone has no room for a pattern beside the bubble, so its banner has the pattern above. @type {(motif: Motif, shape: Shape) => Content} */
+/**
+ * A phone has no room for a pattern beside the bubble, so its banner has the pattern above.
+ * @type {(motif: Motif, shape: Shape) => Content}
+ */
 function background({ seed, icon, picture }, shape) {
   if (picture) return html`<img src=${picture.url} alt=${picture.alt}>`;
   return html`<picture>
@@ -58,7 +61,10 @@ export function coverPage({ title, tabTitle = title, above, below, ...options },
 export const coverTile = (seed, icon, size = "small") =>
   html`<img class="cover-tile ${size}" src=${coverUrl(seed, icon, "thumb")} alt="">`;
 
-/** A person's initials, as a decoration beside their name. @param {string} name */
+/**
+ * A person's initials, as a decoration beside their name.
+ * @param {string} name
+ */
 export function face(name) {
   const initials = name.split(/\s+/).flatMap((word) => [...word].slice(0, 1));
   const shown = initials.length > 2 ? [initials[0], initials.at(-1)] : initials;

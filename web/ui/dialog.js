@@ -16,7 +16,10 @@ import { rerender } from "./render.js";
 /** @typedef {{title: string, render: () => Content, isWide: boolean, onClosed: () => void, isClosing?: boolean}} Dialog */
 /** @typedef {{title: string, message: Content, confirmLabel: string, cancelLabel?: string, isDestructive?: boolean}} Question */
 
-/** The open dialogs, the topmost last. @type {Dialog[]} */
+/**
+ * The open dialogs, the topmost last.
+ * @type {Dialog[]}
+ */
 const stack = [];
 
 /** @param {number} index */
@@ -54,7 +57,10 @@ function goBack() {
   history.back();
 }
 
-/** Returns whether the dialog may close. If it has unsaved input, the user is asked. @param {Dialog | undefined} dialog */
+/**
+ * Returns whether the dialog may close. If it has unsaved input, the user is asked.
+ * @param {Dialog | undefined} dialog
+ */
 function mayClose(dialog) {
   const index = dialog ? stack.indexOf(dialog) : -1;
   const itselfAndBelow = stack.slice(0, index + 1);
@@ -62,7 +68,10 @@ function mayClose(dialog) {
   return isAlreadyDecided || mayDiscard(elementAt(index));
 }
 
-/** Closes a dialog, and those above it. Returns false if the user chose to keep its input. @param {Dialog} dialog */
+/**
+ * Closes a dialog, and those above it. Returns false if the user chose to keep its input.
+ * @param {Dialog} dialog
+ */
 function close(dialog) {
   if (!mayClose(dialog)) return false;
   dialog.isClosing = true;

@@ -5,7 +5,10 @@ import { ApiError, isAboutSession, ServiceUnavailableError } from "../api/reques
 import { isTextKey, t } from "../texts/common/index.js";
 import { html } from "./html.js";
 
-/** @typedef {(error: ApiError) => string | undefined} ErrorFormatter A sentence that fits the screen better than the code's own text. */
+/**
+ * A sentence that fits the screen better than the code's own text.
+ * @typedef {(error: ApiError) => string | undefined} ErrorFormatter
+ */
 
 /** An error that the page finds itself. `fields` has a sentence for each field's name. */
 export class ValidationError extends Error {

@@ -20,7 +20,9 @@ import { html, nothing } from "./html.js";
 
 let formCount = 0;
 
-/** @param {string} time Such as `18:00`. */
+/**
+ * @param {string} time Such as `18:00`.
+ */
 const msOf = (time) => Date.parse(`1970-01-01T${time}Z`);
 
 /** @param {Valued["onChange"]} onChange */
@@ -68,7 +70,9 @@ export class Fields {
     return placedCount > 0 && placedCount === entries.length;
   }
 
-  /** @param {string} path The API's name for a value, such as `seats.2.title`. */
+  /**
+   * @param {string} path The API's name for a value, such as `seats.2.title`.
+   */
   #fieldNameFor(path) {
     const isInPath = (/** @type {string} */ name) => path === name || path.startsWith(`${name}.`);
     for (const [name, { apiNames = [] }] of this.declared) if ([name, ...apiNames].some(isInPath)) return name;
@@ -226,9 +230,15 @@ export class Values {
 
   /** @param {string} name */
   text = (name) => String(this.data.get(name) ?? "").trim();
-  /** Null for an empty field. @param {string} name */
+  /**
+   * Null for an empty field.
+   * @param {string} name
+   */
   optional = (name) => this.text(name) || null;
-  /** 0 for an empty field. @param {string} name */
+  /**
+   * 0 for an empty field.
+   * @param {string} name
+   */
   number = (name) => Number(this.text(name));
   /** @param {string} name */
   isChecked = (name) => this.data.has(name);
@@ -236,7 +246,10 @@ export class Values {
   all = (name) => this.data.getAll(name).map(String);
 }
 
-/** Returns what is wrong with a control's value, in the page's language and not the browser's. @param {HTMLInputElement} input */
+/**
+ * Returns what is wrong with a control's value, in the page's language and not the browser's.
+ * @param {HTMLInputElement} input
+ */
 function describeValidity({ validity, type, value, required, min, max, maxLength }) {
   const isChoice = ["radio", "select-one"].includes(type);
   if (validity.badInput) return t("form.invalid");

@@ -31,7 +31,10 @@ import { refetchAll } from "./resource.js";
 /** Create a form once for a screen, and call `render` each time that the screen is rendered. */
 export class Form {
   #fields = new Fields();
-  /** An error that belongs to no field. @type {Content} */
+  /**
+   * An error that belongs to no field.
+   * @type {Content}
+   */
   #problem = null;
   #isBusy = false;
   #wasSubmitted = false;
@@ -43,7 +46,9 @@ export class Form {
     this.options = options;
   }
 
-  /** @param {() => Promise<unknown>} [close] Closes the dialog that holds the form. */
+  /**
+   * @param {() => Promise<unknown>} [close] Closes the dialog that holds the form.
+   */
   render(close) {
     const fields = this.options.fields(this.#fields);
     const { submitLabel = t("action.save"), cancelLabel = t("action.cancel") } = this.options;
@@ -134,7 +139,10 @@ export class Form {
     rerender();
   }
 
-  /** Puts an error at its fields. Returns null if that says it all, or else a sentence for the summary. @param {unknown} error */
+  /**
+   * Puts an error at its fields. Returns null if that says it all, or else a sentence for the summary.
+   * @param {unknown} error
+   */
   #renderPlaceAtFields(error) {
     if (error instanceof ValidationError) {
       const isPlaced = this.#fields.setErrors(error.fields);

@@ -7,7 +7,10 @@ import { html, keyed, nothing, repeat } from "./html.js";
 import { icon } from "./icon.js";
 import { moreMenu } from "./menus.js";
 
-/** The current section's "Help", tabs and "More options". The app shell sets them, and `page` renders them. @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content, menuItems?: Content[]}} */
+/**
+ * The current section's "Help", tabs and "More options". The app shell sets them, and `page` renders them.
+ * @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content, menuItems?: Content[]}}
+ */
 let navSection = {};
 
 /** @param {typeof navSection} current */
@@ -18,7 +21,10 @@ export function setNavSection(current) {
 /** Returns the tabs of the current section, if it has several. */
 export const currentSectionTabs = () => navSection.tabs?.();
 
-/** Opens the screen's section of the guides. `guide` replaces the section's. @param {{guide?: string | undefined, isIconOnly?: boolean}} options */
+/**
+ * Opens the screen's section of the guides. `guide` replaces the section's.
+ * @param {{guide?: string | undefined, isIconOnly?: boolean}} options
+ */
 export function helpButton({ guide, isIconOnly = false } = {}) {
   const { openHelp } = navSection;
   if (!openHelp) return nothing;
@@ -194,7 +200,10 @@ export function countBars(entries, { isQuiet = false } = {}) {
   )}</ul>`;
 }
 
-/** Encoded, since strangers write these: an e-mail address can hold `?bcc=`. @param {string} address */
+/**
+ * Encoded, since strangers write these: an e-mail address can hold `?bcc=`.
+ * @param {string} address
+ */
 export const mailUrl = (address) => `mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}`;
 
 /** @param {string} address */

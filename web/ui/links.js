@@ -14,7 +14,10 @@ const URL_END = String.raw`(?:[^\s<>()".,;:!?*'”\]]|${PARENTHESES})`;
 const NAMED_LINK = String.raw`\[([^[\]]+)\]\(((?:https?://|mailto:|tel:)${URL_PART}+)\)`;
 const LINK = new RegExp(`${NAMED_LINK}|https?://${URL_PART}*${URL_END}`, "gi");
 
-/** Returns the text with links that can be followed. @param {string} text */
+/**
+ * Returns the text with links that can be followed.
+ * @param {string} text
+ */
 export function withLinks(text) {
   /** @type {Content[]} */
   const pieces = [];
@@ -28,6 +31,9 @@ export function withLinks(text) {
   return [...pieces, text.slice(position)];
 }
 
-/** Returns the text for paper, where a named link reads `the report (https://example.org)`. @param {string} text */
+/**
+ * Returns the text for paper, where a named link reads `the report (https://example.org)`.
+ * @param {string} text
+ */
 export const spellOutLinks = (text) =>
   text.replace(LINK, (written, name, url) => (name ? `${name} (${url})` : written));

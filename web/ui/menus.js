@@ -25,7 +25,10 @@ function positionList() {
   list.style.left = `${Math.max(MARGIN_PX, Math.min(left, clientWidth - list.offsetWidth - MARGIN_PX))}px`;
 }
 
-/** Runs before the clicked entry's action, so that its dialog returns the focus to the menu's button. @param {Event} event */
+/**
+ * Runs before the clicked entry's action, so that its dialog returns the focus to the menu's button.
+ * @param {Event} event
+ */
 function toggle({ target }) {
   const opener = openButton();
   const clicked = target instanceof Element ? target.closest(".dropdown > button") : null;

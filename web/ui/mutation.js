@@ -40,7 +40,10 @@ let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(C
 sessionStorage.removeItem(CARRIED);
 /** Whether `runMutation` is running a change. */
 let isBusy = false;
-/** The dialog in which the change was made. It shows the toast, since the page behind it cannot be used. @type {Dialog | undefined} */
+/**
+ * The dialog in which the change was made. It shows the toast, since the page behind it cannot be used.
+ * @type {Dialog | undefined}
+ */
 let origin;
 
 /**

@@ -6,7 +6,10 @@ import { t } from "../texts/common/index.js";
 import { html } from "./html.js";
 import { icon } from "./icon.js";
 
-/** `place` is the branch that a public page is about. @type {{name: string | null, logo: string | null, colour: string, place?: string | undefined}} */
+/**
+ * `place` is the branch that a public page is about.
+ * @type {{name: string | null, logo: string | null, colour: string, place?: string | undefined}}
+ */
 export const organisation = { name: null, logo: null, colour: "#0d6b7a" };
 
 export async function loadOrganisation() {
@@ -22,7 +25,10 @@ export function applyOrganisation({ name, logo, colour }) {
   document.querySelector("link[rel=icon]")?.setAttribute("href", logo ?? "/web/shell/icon.svg");
 }
 
-/** `Partiet i Malmö`, with the organisation's name if it has one. @param {string} place */
+/**
+ * `Partiet i Malmö`, with the organisation's name if it has one.
+ * @param {string} place
+ */
 export const nameIn = (place, name = organisation.name) =>
   t("shell.name_in", { name: name ?? t("shell.party"), place });
 

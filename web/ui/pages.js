@@ -10,11 +10,17 @@ const idOf = (item) => ("id" in item ? item.id : null);
 
 /** @template {object} T */
 export class Pages {
-  /** The pages that need no reading. @type {Page<T>[]} */
+  /**
+   * The pages that need no reading.
+   * @type {Page<T>[]}
+   */
   #cached = [];
   /** How many pages the user has asked for. */
   #length = 1;
-  /** The first page that has had each row. A row that has left is kept, for its undo. @type {Map<unknown, number>} */
+  /**
+   * The first page that has had each row. A row that has left is kept, for its undo.
+   * @type {Map<unknown, number>}
+   */
   #pageOfRow = new Map();
   #readPage;
 

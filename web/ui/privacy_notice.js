@@ -6,7 +6,10 @@ import { publicPaths } from "../texts/programme.js";
 import { html } from "./html.js";
 import { createStaticResource } from "./resource.js";
 
-/** Returns the current version, or the one that is named. @param {number} [version] */
+/**
+ * Returns the current version, or the one that is named.
+ * @param {number} [version]
+ */
 export const fetchNotice = (version) =>
   get("/membership/privacy-notice", { query: version ? { version } : {}, token: null });
 
@@ -20,7 +23,10 @@ export const currentNoticeVersion = () =>
 /** @param {number | null} [version] */
 export const noticeUrl = (version) => (version ? `${publicPaths.privacy}?version=${version}` : publicPaths.privacy);
 
-/** The link opens another tab, so that a half-filled form is kept. @param {number | null} [version] */
+/**
+ * The link opens another tab, so that a half-filled form is kept.
+ * @param {number | null} [version]
+ */
 export const noticeLink = (version) =>
   html`<p><a href=${noticeUrl(version)} target="_blank">${t("privacy.link")}</a></p>`;
 

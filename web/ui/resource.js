@@ -101,7 +101,10 @@ export function createPagedResource(readPage, { movesChangedRowsUp = false } = {
   return resource;
 }
 
-/** Waits only briefly, so that a service that hangs does not hold up the others. @param {Promise<unknown>[]} loads */
+/**
+ * Waits only briefly, so that a service that hangs does not hold up the others.
+ * @param {Promise<unknown>[]} loads
+ */
 const waitFor = (loads) =>
   Promise.race([Promise.all(loads), new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS))]);
 

@@ -44,7 +44,10 @@ export function copyable(text, label, action) {
     ${navigator.clipboard ? button(copied === text ? t("action.copied") : action, copyOrExplain, { icon: "copy" }) : nothing}</div>`;
 }
 
-/** Opens the phone's share sheet. Without one, it copies. @type {(label: string, content: ShareData) => Promise<unknown>} */
+/**
+ * Opens the phone's share sheet. Without one, it copies.
+ * @type {(label: string, content: ShareData) => Promise<unknown>}
+ */
 async function share(label, content) {
   const text = [content.text, content.url].filter(Boolean).join(" ");
   try {

@@ -30,7 +30,10 @@ const MAX_LAST_PAGE_ROWS = PAGE_ROWS * 4;
  * @template Row
  */
 export class Table {
-  /** The keys of the selected rows. @type {Set<string>} */
+  /**
+   * The keys of the selected rows.
+   * @type {Set<string>}
+   */
   selected = new Set();
   /** How many rows of a complete list are shown. "Show more" raises it. */
   #rowLimit = PAGE_ROWS;
@@ -102,7 +105,10 @@ export class Table {
     rerender();
   }
 
-  /** For a phone, whose cards have no headers to tap. The first option is "unsorted". @param {Column<Row>[]} columns */
+  /**
+   * For a phone, whose cards have no headers to tap. The first option is "unsorted".
+   * @param {Column<Row>[]} columns
+   */
   #renderSortMenu(columns) {
     const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
       this.#sortOn(columns[event.target.selectedIndex - 1]);

@@ -8,7 +8,10 @@ const LOADING = "…";
 /** @type {Map<string, string>} */
 const names = new Map();
 
-/** One request names all branches, which most rows of a long list belong to. @type {Promise<void> | undefined} */
+/**
+ * One request names all branches, which most rows of a long list belong to.
+ * @type {Promise<void> | undefined}
+ */
 let branches;
 
 async function loadBranches() {
@@ -20,7 +23,10 @@ async function loadBranches() {
 /** Loads the branches' names once. A screen saves a round trip if it calls this before its rows have arrived. */
 export const loadBranchNames = () => (branches ??= loadBranches());
 
-/** Spares a long list one request for each district or closed unit. @param {{code: string, name: string}[]} units */
+/**
+ * Spares a long list one request for each district or closed unit.
+ * @param {{code: string, name: string}[]} units
+ */
 export function cacheNames(units) {
   for (const { code, name } of units) names.set(code, name);
 }

@@ -2,7 +2,10 @@
 
 /** @import { Route } from "../types.js" */
 
-/** The unit on screen, if it lies below the session's own unit, and otherwise null. Every link keeps it. @type {string | null} */
+/**
+ * The unit on screen, if it lies below the session's own unit, and otherwise null. Every link keeps it.
+ * @type {string | null}
+ */
 let lowerUnit = null;
 
 /** @param {string | null} code */
@@ -10,7 +13,10 @@ export function setLowerUnit(code) {
   lowerUnit = code;
 }
 
-/** Whether this is the unit on screen, and lies below the session's own. @param {string} code */
+/**
+ * Whether this is the unit on screen, and lies below the session's own.
+ * @param {string} code
+ */
 export const isLowerUnit = (code) => code === lowerUnit;
 
 /**
@@ -31,10 +37,16 @@ export function buildUrl(path, query = {}) {
 export const currentUrlWith = (changes) =>
   buildUrl(location.pathname, { ...Object.fromEntries(readQuery()), ...changes });
 
-/** Mail programs take the punctuation after a link as a part of it. @param {string} text */
+/**
+ * Mail programs take the punctuation after a link as a part of it.
+ * @param {string} text
+ */
 const trimEnd = (text) => text.replace(/(?:[/.,;:!)\]'*]|%(?:20|22|27|3E|C2%A0))+$/i, "");
 
-/** Returns a path without the punctuation or parameters that a mail program has added. @param {string} pathname */
+/**
+ * Returns a path without the punctuation or parameters that a mail program has added.
+ * @param {string} pathname
+ */
 export const cleanPath = (pathname) => trimEnd(pathname.replace(/(?:&|%26|%3F).*/i, "")) || "/";
 
 /** The URL's query, as it was before a mail program escaped it or added punctuation. */

@@ -19,10 +19,16 @@ const LAST_NAMES = ["Almgren", "Bergkvist", "Cederlund", "Demir", "Ekdahl", "For
 /** The page cannot make the request, and the message tells the visitor why. */
 class NotPossible extends Error {}
 
-/** Each lane sends one request at a time, so that quick clicks don't flood a service. @type {Map<Lane, Promise<void>>} */
+/**
+ * Each lane sends one request at a time, so that quick clicks don't flood a service.
+ * @type {Map<Lane, Promise<void>>}
+ */
 const queues = new Map();
 
-/** Sends a new request that causes the lane's event. @param {Lane} lane */
+/**
+ * Sends a new request that causes the lane's event.
+ * @param {Lane} lane
+ */
 export function cause(lane) {
   /** @type {Trace} */
   const trace = { lane, step: "sending", id: newId() };
@@ -35,7 +41,10 @@ export function cause(lane) {
   });
 }
 
-/** Sends the trace's request once more. @param {Trace} trace */
+/**
+ * Sends the trace's request once more.
+ * @param {Trace} trace
+ */
 export function sendAgain(trace) {
   const sent = trace.request;
   if (!sent) return;
@@ -79,7 +88,10 @@ async function withRetries(call) {
   }
 }
 
-/** Sends a request with the trace's id, and returns the status. @type {(trace: Trace, path: string, fields: object) => Promise<number>} */
+/**
+ * Sends a request with the trace's id, and returns the status.
+ * @type {(trace: Trace, path: string, fields: object) => Promise<number>}
+ */
 async function send(trace, path, fields) {
   const body = { id: trace.id, ...fields };
   trace.request = { path, body };
@@ -101,9 +113,15 @@ function registerMember(trace) {
 const logConversation = (trace) =>
   send(trace, "/campaign/conversations", { unit: grant.units[0], arena: "door", held_on: serverDay(), count: 1 });
 
-/** The ids of members who had not completed the course when the page last looked. @type {string[]} */
+/**
+ * The ids of members who had not completed the course when the page last looked.
+ * @type {string[]}
+ */
 let candidates = [];
-/** The ids of members whom training has refused, for example because they have just left. @type {Set<unknown>} */
+/**
+ * The ids of members whom training has refused, for example because they have just left.
+ * @type {Set<unknown>}
+ */
 const refused = new Set();
 
 /** @param {Trace} trace */
@@ -135,7 +153,10 @@ async function createCourse() {
   });
 }
 
-/** Returns some members who can complete the course: the branch's first, then the district's and the party's. @param {Lane} lane */
+/**
+ * Returns some members who can complete the course: the branch's first, then the district's and the party's.
+ * @param {Lane} lane
+ */
 async function findCandidates(lane) {
   const completed = await listCompleted(lane);
   for (const unit of grant.units) {
@@ -150,7 +171,10 @@ async function findCandidates(lane) {
   throw new NotPossible(t("events.no_member"));
 }
 
-/** Reads from the feed who has completed the course this year, also in another tab or before a reload. @param {Lane} lane */
+/**
+ * Reads from the feed who has completed the course this year, also in another tab or before a reload.
+ * @param {Lane} lane
+ */
 async function listCompleted(lane) {
   const members = new Set();
   const year = serverDay().slice(0, 4);

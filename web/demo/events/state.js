@@ -41,25 +41,49 @@ export const LANES = /** @type {const} */ ([
 /** @typedef {Trace & {event: Campaign["FeedEvent"], publishedAt: number}} Published */
 
 export const state = {
-  /** This page's requests whose events have not been seen yet, by id. @type {Map<unknown, Trace>} */
+  /**
+   * This page's requests whose events have not been seen yet, by id.
+   * @type {Map<unknown, Trace>}
+   */
   expected: new Map(),
-  /** The latest events, with the newest first. @type {Published[]} */
+  /**
+   * The latest events, with the newest first.
+   * @type {Published[]}
+   */
   latest: [],
-  /** The list as it was when the visitor paused it, or null while it is live. @type {Published[] | null} */
+  /**
+   * The list as it was when the visitor paused it, or null while it is live.
+   * @type {Published[] | null}
+   */
   pausedList: null,
   /** @type {Trace | null} */
   selected: null,
-  /** The goal boards of the branch, the district and the party. @type {Metrics["ScoreboardResponse"][]} */
+  /**
+   * The goal boards of the branch, the district and the party.
+   * @type {Metrics["ScoreboardResponse"][]}
+   */
   scoreboards: [],
-  /** The goal boards before the latest click, or before the latest event from elsewhere. @type {Metrics["ScoreboardResponse"][]} */
+  /**
+   * The goal boards before the latest click, or before the latest event from elsewhere.
+   * @type {Metrics["ScoreboardResponse"][]}
+   */
   baselineScoreboards: [],
-  /** The goal boards when an event was last confirmed as counted. @type {Metrics["ScoreboardResponse"][]} */
+  /**
+   * The goal boards when an event was last confirmed as counted.
+   * @type {Metrics["ScoreboardResponse"][]}
+   */
   scoreboardsAtLastCount: [],
   /** @type {Map<unknown, string>} */
   unitNames: new Map(),
-  /** The services that did not answer when they were last asked. @type {Set<string>} */
+  /**
+   * The services that did not answer when they were last asked.
+   * @type {Set<string>}
+   */
   away: new Set(),
-  /** Why requests have failed since the page last had nothing to send. @type {Content[]} */
+  /**
+   * Why requests have failed since the page last had nothing to send.
+   * @type {Content[]}
+   */
   failures: [],
   /** The number of requests that are being sent, or are waiting for their turn. */
   queued: 0,

@@ -56,7 +56,10 @@ export function renderLatestEvents() {
   return card({ title: t("events.latest"), actions }, traces.length ? list : emptyState(t("events.none")));
 }
 
-/** The token comes last, because it is long and would hide the rest. @type {(path: string, ...options: string[]) => string} */
+/**
+ * The token comes last, because it is long and would hide the rest.
+ * @type {(path: string, ...options: string[]) => string}
+ */
 const curl = (path, ...options) =>
   [`curl '${location.origin}${path}'`, ...options, `--header 'Authorization: Bearer ${grant.token}'`].join(" \\\n  ");
 

@@ -26,7 +26,10 @@ const OLD_EVENTS_PER_LANE = LISTED_EVENTS / LANES.length;
 /** A newly opened page looks this far back in each feed. */
 const HISTORY_POSITIONS = 1000;
 
-/** The functions that make a loop read at once, by the loop's name. @type {Map<string, () => void>} */
+/**
+ * The functions that make a loop read at once, by the loop's name.
+ * @type {Map<string, () => void>}
+ */
 const wakers = new Map();
 
 /** @param {Lane["service"] | "lag"} name */
@@ -55,7 +58,10 @@ async function poll(name, read, longestPauseMs = POLL_MS) {
   }
 }
 
-/** Keeps the service in `state.away` while it does not answer. @type {(service: string, reading: Promise<unknown>) => Promise<void>} */
+/**
+ * Keeps the service in `state.away` while it does not answer.
+ * @type {(service: string, reading: Promise<unknown>) => Promise<void>}
+ */
 async function noteOutage(service, reading) {
   try {
     await reading;
@@ -87,7 +93,10 @@ async function fetchAccess() {
   }
 }
 
-/** How far each feed has been read, and where it ended at first. @type {Map<Lane, {after: number, epoch: string, start: number}>} */
+/**
+ * How far each feed has been read, and where it ended at first.
+ * @type {Map<Lane, {after: number, epoch: string, start: number}>}
+ */
 const cursors = new Map();
 
 /** @type {(lane: Lane, after: number) => Promise<Campaign["FeedPage"]>} */
@@ -142,7 +151,10 @@ function addEvent(lane, event, isNew) {
   wake("lag");
 }
 
-/** Returns the trace of this page's request with the id, if any, and stops expecting its event. @param {unknown} requestId */
+/**
+ * Returns the trace of this page's request with the id, if any, and stops expecting its event.
+ * @param {unknown} requestId
+ */
 function takeOwnTrace(requestId) {
   const trace = state.expected.get(requestId);
   state.expected.delete(requestId);

@@ -82,7 +82,10 @@ export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}
 export const planFromTemplate = (unit, { id, title, kind }) =>
   planActivity(unit, { template_id: id ?? null, title, ...(kind && { kind }) });
 
-/** Suggests the same weekday, in the next week that leaves time to invite. @param {Activity} activity */
+/**
+ * Suggests the same weekday, in the next week that leaves time to invite.
+ * @param {Activity} activity
+ */
 export function copyActivity(activity) {
   const { template_id = null } = activity;
   // The activity's kind may have been removed from the programme since.
@@ -94,7 +97,10 @@ export function copyActivity(activity) {
   return planActivity({ code: activity.unit }, preset, new Times(activity));
 }
 
-/** The values that the form can change, written as in `requestOf`, so that the two can be compared. @param {Activity} activity */
+/**
+ * The values that the form can change, written as in `requestOf`, so that the two can be compared.
+ * @param {Activity} activity
+ */
 function editableOf(activity) {
   const {
     title,
@@ -183,7 +189,10 @@ function withWhoIsTold(done, activity, changes) {
   return isMoved && hasSignups(activity) ? `${done} ${t("activities.told")}` : done;
 }
 
-/** Says that those who signed up are told of a change, whereas those who were only invited are not. @type {(activity: Activity, hasInvited: boolean) => unknown} */
+/**
+ * Says that those who signed up are told of a change, whereas those who were only invited are not.
+ * @type {(activity: Activity, hasInvited: boolean) => unknown}
+ */
 export function renderSignupNotice(activity, hasInvited) {
   const sentences = [];
   if (hasSignups(activity)) sentences.push(t("activities.notified"));

@@ -19,7 +19,10 @@ export const kinds = createResource(async () =>
   })),
 );
 
-/** @type {(kind: string, ...rules: ActivityRule[]) => boolean} Whether the programme gives the kind one of these rules. */
+/**
+ * Whether the programme gives the kind one of these rules.
+ * @type {(kind: string, ...rules: ActivityRule[]) => boolean}
+ */
 export const hasRule = (kind, ...rules) => rules.some((rule) => programme.activity_kinds[kind]?.[rule]);
 
 /** @param {ActivityRule} rule */
@@ -28,13 +31,19 @@ export const kindWith = (rule) => Object.keys(programme.activity_kinds).find((ki
 /** The kind that a form starts with. */
 export const FIRST_KIND = Object.keys(programme.activity_kinds)[0] ?? "";
 
-/** Whether such an activity is never open to the public. @param {string} kind */
+/**
+ * Whether such an activity is never open to the public.
+ * @param {string} kind
+ */
 export const isForMembers = (kind) => hasRule(kind, "decides", "board_only", "members_only");
 
 /** @param {string | null} word */
 export const reasonOf = (word) => REASONS.find((reason) => reason === word) ?? "other";
 
-/** A kind that the programme has dropped is shown by its key. @param {{kind: string | null}} activity */
+/**
+ * A kind that the programme has dropped is shown by its key.
+ * @param {{kind: string | null}} activity
+ */
 export const kindOf = ({ kind }) =>
   kinds.value && kind
     ? (kinds.value.find(({ word }) => word === kind)?.label ?? capitalise(kind.replaceAll("_", " ")))

@@ -31,7 +31,10 @@ import { t } from "./texts/index.js";
 
 const MAX_OFFERS = 100;
 
-/** Returns the districts and topics by which offers can be filtered, and the unit's own district. @param {string} unit */
+/**
+ * Returns the districts and topics by which offers can be filtered, and the unit's own district.
+ * @param {string} unit
+ */
 async function fetchFilters(unit) {
   const [{ ancestors }, districts, topics] = await Promise.all([
     getUnit(unit),
@@ -48,7 +51,10 @@ async function fetchFilters(unit) {
 
 /** @typedef {{id: string, name: string}} Leader */
 
-/** The offers, as buttons that choose a leader. @type {(offers: Membership["NamedOffer"][], choose: (leader: Leader) => unknown) => unknown} */
+/**
+ * The offers, as buttons that choose a leader.
+ * @type {(offers: Membership["NamedOffer"][], choose: (leader: Leader) => unknown) => unknown}
+ */
 function renderOfferList(offers, choose) {
   /** @param {Membership["NamedOffer"]} offer */
   function renderOfferButton(offer) {
@@ -63,12 +69,18 @@ function renderOfferList(offers, choose) {
   return html`<ul class="hits">${repeat(sorted, (offer) => offer.member_id, renderOfferButton)}</ul>`;
 }
 
-/** Opens the dialog that searches the offers. Returns the chosen leader, if any. @type {(unit: string) => Promise<Leader | undefined>} */
+/**
+ * Opens the dialog that searches the offers. Returns the chosen leader, if any.
+ * @type {(unit: string) => Promise<Leader | undefined>}
+ */
 function findRepresentative(unit) {
   const fields = new Fields();
   const pendingFilters = fetchFilters(unit);
   const filters = createStaticResource(() => pendingFilters);
-  /** A filter is undefined until the officer changes it, and empty for "any". @type {{district?: string, topic?: string}} */
+  /**
+   * A filter is undefined until the officer changes it, and empty for "any".
+   * @type {{district?: string, topic?: string}}
+   */
   const chosen = {};
   const offers = createStaticResource(async () => {
     const district = chosen.district ?? (await pendingFilters).ownDistrict;
@@ -115,7 +127,9 @@ export function createHostFields(draft, unit) {
   /** @type {string | undefined} */
   let chosenName;
 
-  /** @param {{id: string | null, name?: string} | undefined} leader Undefined if a dialog was dismissed. A null id removes the leader. */
+  /**
+   * @param {{id: string | null, name?: string} | undefined} leader Undefined if a dialog was dismissed. A null id removes the leader.
+   */
   function choose(leader) {
     if (!leader) return;
     draft.leader_id = leader.id;
@@ -148,7 +162,10 @@ export function createHostFields(draft, unit) {
   };
 }
 
-/** Tick boxes for the programme's usual partners, and a text for others. They are folded away while empty. @type {(fields: Fields, draft: Draft) => unknown} */
+/**
+ * Tick boxes for the programme's usual partners, and a text for others. They are folded away while empty.
+ * @type {(fields: Fields, draft: Draft) => unknown}
+ */
 function renderPartnerFields(fields, draft) {
   const choices = Object.entries(programme.partners).map(([value, name]) => ({ value, label: translate(name) }));
   const others = { isOptional: true, maxLength: 500, hint: t("leaders.other_partners_hint") };
@@ -160,7 +177,10 @@ function renderPartnerFields(fields, draft) {
     </div></details>`;
 }
 
-/** Returns the fields' values for the request that saves the activity. @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}} */
+/**
+ * Returns the fields' values for the request that saves the activity.
+ * @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}}
+ */
 export function hostsOf(draft, values) {
   const others = values.text("other_partners").split(";");
   return {

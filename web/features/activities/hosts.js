@@ -43,7 +43,10 @@ export const leaderName = ({ name, titles }) => [name, ...titles].join(", ");
 export const partnersOf = ({ partners = [], other_partners = [] }) =>
   [...partners.map((key) => translate(programme.partners[key])), ...other_partners].filter(Boolean).join(", ");
 
-/** A line about the leader and one about the partners, if there are any. @param {Parameters<typeof partnersOf>[0] & {leader?: Leader | undefined}} activity */
+/**
+ * A line about the leader and one about the partners, if there are any.
+ * @param {Parameters<typeof partnersOf>[0] & {leader?: Leader | undefined}} activity
+ */
 export const hostLines = (activity) => [
   ...(activity.leader ? [t("activities.led_by", { name: leaderName(activity.leader) })] : []),
   ...(partnersOf(activity) ? [t("activities.together_with", { names: partnersOf(activity) })] : []),

@@ -10,11 +10,17 @@ import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 import { startTimeOf } from "./times.js";
 
-/** Returns all dates of an activity's series, earliest first. @param {Pick<Activity, "unit" | "series_id">} activity */
+/**
+ * Returns all dates of an activity's series, earliest first.
+ * @param {Pick<Activity, "unit" | "series_id">} activity
+ */
 export const fetchDates = async ({ unit, series_id }) =>
   series_id ? getAll("/campaign/activities", { query: { unit, series_id } }) : [];
 
-/** Returns the dates that a change of the series reaches from this one. @param {Activity} activity */
+/**
+ * Returns the dates that a change of the series reaches from this one.
+ * @param {Activity} activity
+ */
 export const fetchLaterDates = async (activity) =>
   (await fetchDates(activity)).filter(
     (date) => date.status === "planned" && Date.parse(date.starts_at) >= Date.parse(activity.starts_at),

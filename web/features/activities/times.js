@@ -10,10 +10,16 @@ import { rerender } from "../../ui/render.js";
 
 const MAX_DAYS = 14;
 
-/** `18:00`, or "All day". @param {Omit<Period, "ends_at">} period */
+/**
+ * `18:00`, or "All day".
+ * @param {Omit<Period, "ends_at">} period
+ */
 export const startTimeOf = ({ starts_at, all_day }) => (all_day ? t("activities.all_day") : formatTime(starts_at));
 
-/** `18:00–20:00`, with the last day if it is another. @param {Period} period */
+/**
+ * `18:00–20:00`, with the last day if it is another.
+ * @param {Period} period
+ */
 export function hoursOf({ starts_at: start, ends_at: end, all_day }) {
   if (all_day) {
     const last = addDays(dayOf(end), -1);

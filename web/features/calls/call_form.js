@@ -58,7 +58,10 @@ export class CallForm {
     introduction: newId(),
     education: newId(),
   };
-  /** What has been saved so far, by id. @type {Map<string, Entry>} */
+  /**
+   * What has been saved so far, by id.
+   * @type {Map<string, Entry>}
+   */
   #saved = new Map();
   /** True from the first saved entry until the last. If it is still true when the dialog closes, a request failed midway. */
   isHalfSaved = false;
@@ -118,7 +121,10 @@ export class CallForm {
       ${member?.mentorship ? nothing : this.#mentor.render(fields)}`;
   }
 
-  /** For each course that is still to be offered, a choice of its coming sessions. @param {Fields} fields */
+  /**
+   * For each course that is still to be offered, a choice of its coming sessions.
+   * @param {Fields} fields
+   */
   #renderOfferFields(fields) {
     const steps = missingSteps(this.person);
     if (!steps.length) return nothing;
@@ -145,7 +151,10 @@ export class CallForm {
     this.isHalfSaved = true;
   }
 
-  /** Makes a member of a prospect who has said yes. @param {Values} values */
+  /**
+   * Makes a member of a prospect who has said yes.
+   * @param {Values} values
+   */
   async #register(values) {
     const { id: prospect_id, unit, prospect } = this.person;
     if (!prospect) return;

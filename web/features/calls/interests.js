@@ -16,7 +16,9 @@ export class InterestsField {
   #known;
   #chosen;
 
-  /** @param {string[]} known The interests so far. */
+  /**
+   * @param {string[]} known The interests so far.
+   */
   constructor(known) {
     this.#known = known;
     this.#chosen = new Set(known);

@@ -19,8 +19,14 @@ import { fetchMentors } from "./mentors.js";
 import { renderTextMessageLink } from "./text_message.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {{entry: Entry} | {withdraw: () => Promise<void>}} Removal An entry can be added again, but a withdrawn offer cannot. */
-/** @typedef {{id: string, title: string, day: string, by?: string | null} & Removal} Recorded A line of the history. */
+/**
+ * An entry can be added again, but a withdrawn offer cannot.
+ * @typedef {{entry: Entry} | {withdraw: () => Promise<void>}} Removal
+ */
+/**
+ * A line of the history.
+ * @typedef {{id: string, title: string, day: string, by?: string | null} & Removal} Recorded
+ */
 
 /**
  * Returns what has been recorded about a person, and can be removed.
@@ -135,7 +141,10 @@ function createInvitationsView({ id, unit, member, contact, email_bounced: hasBo
     <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
 }
 
-/** Returns undefined if the name cannot be read. The history then says only that there is a mentor. @param {Person} person */
+/**
+ * Returns undefined if the name cannot be read. The history then says only that there is a mentor.
+ * @param {Person} person
+ */
 async function fetchMentorName({ id, member }) {
   const mentors = await fetchMentors(id).catch(() => []);
   return mentors.find((mentor) => mentor.member_id === member?.mentorship?.mentor_id)?.contact?.name ?? undefined;

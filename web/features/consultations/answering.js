@@ -15,13 +15,19 @@ import { Ballot } from "./ballot.js";
 import { renderBoardAnswer, renderMemberResult } from "./result.js";
 import { formatMoment, nameOfUnit, renderResultBars } from "./views.js";
 
-/** @typedef {Campaign["QuestionResponse"]} Question A consultation as a member sees it. `answers` counts those who have answered. */
+/**
+ * A consultation as a member sees it. `answers` counts those who have answered.
+ * @typedef {Campaign["QuestionResponse"]} Question
+ */
 /** @typedef {Campaign["ConsultationAnswerRequest"]} Body */
 
 const RETRY_SECONDS = 5;
 const STATEMENTS_PER_MINUTE = 6;
 
-/** Waits for the seconds that the service asks for, or until the device is online again. @param {number} seconds */
+/**
+ * Waits for the seconds that the service asks for, or until the device is online again.
+ * @param {number} seconds
+ */
 const waitToRetry = (seconds) =>
   new Promise((resolve) => {
     addEventListener("online", resolve, { once: true });
@@ -48,7 +54,9 @@ export class Answering {
   #ballot;
   #statusId = newId();
 
-  /** @param {(body: Body) => Promise<unknown>} send Makes one attempt to send the answer. */
+  /**
+   * @param {(body: Body) => Promise<unknown>} send Makes one attempt to send the answer.
+   */
   constructor(send) {
     this.send = send;
   }
@@ -77,7 +85,10 @@ export class Answering {
     }
   }
 
-  /** After a refusal, the member still has the ballot, and can send it again. @param {Body} body */
+  /**
+   * After a refusal, the member still has the ballot, and can send it again.
+   * @param {Body} body
+   */
   async #submit(body) {
     await runMutation(async () => {
       this.#progress = "sending";
@@ -121,7 +132,10 @@ export class Answering {
     return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#renderWhyNoButtons(question) ?? this.#renderButtons(question, isMain)}</div>`;
   }
 
-  /** Says why the member cannot answer now. Returns null if they can. @param {Question} question */
+  /**
+   * Says why the member cannot answer now. Returns null if they can.
+   * @param {Question} question
+   */
   #renderWhyNoButtons({ has_answered, has_imposed_address, closes_at }) {
     const progress = this.#progress;
     const id = this.#statusId;

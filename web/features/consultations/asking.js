@@ -38,7 +38,10 @@ export const questionField = (fields, value) =>
     errorMessage: t("consultations.impersonal"),
   });
 
-/** The last day, and whether to mail the members. @type {(fields: Fields, unitName: string) => unknown} */
+/**
+ * The last day, and whether to mail the members.
+ * @type {(fields: Fields, unitName: string) => unknown}
+ */
 export function renderOpeningFields(fields, unitName) {
   const lastDay = { type: "date", value: addDays(today(), 7), min: today(), max: addDays(today(), 360) };
   return html`${fields.input("closes_at", t("consultations.last_day"), lastDay)}
@@ -46,13 +49,19 @@ export function renderOpeningFields(fields, unitName) {
     <p class="soft">${t("consultations.about", { unit: unitName })}</p>`;
 }
 
-/** It opens at the start of today, not now, since this device's clock may be ahead of the server's. @param {Values} values */
+/**
+ * It opens at the start of today, not now, since this device's clock may be ahead of the server's.
+ * @param {Values} values
+ */
 export const readPeriod = (values) => ({
   opens_at: instantOf(today()),
   closes_at: instantOf(values.text("closes_at"), "23:59"),
 });
 
-/** The invitation has the consultation's id, so it is sent once. @type {(id: string, unit: string) => Promise<unknown>} */
+/**
+ * The invitation has the consultation's id, so it is sent once.
+ * @type {(id: string, unit: string) => Promise<unknown>}
+ */
 export const invite = (id, unit) =>
   post("/mail/invitations", { body: { id, unit, kind: "consultation", about_id: id } });
 

@@ -15,7 +15,10 @@ import { originOf } from "./statements.js";
 const ICONS = /** @type {const} */ ({ agree: "thumbs-up", pass: "circle-minus", disagree: "thumbs-down" });
 const ANSWERS = /** @type {const} */ (["agree", "pass", "disagree"]);
 
-/** Returns the statements in a random order. @param {Statement[]} statements */
+/**
+ * Returns the statements in a random order.
+ * @param {Statement[]} statements
+ */
 const shuffle = (statements) =>
   statements
     .map((statement) => ({ statement, key: Math.random() }))

@@ -30,7 +30,10 @@ const HIGHEST = 95;
 /** @param {number | null} value */
 const percent = (value) => formatPercent((value ?? 0) / 100);
 
-/** Joins each statement with its shares. `all` is ranked, and the other lists have their strongest case first. @param {Counted} counted */
+/**
+ * Joins each statement with its shares. `all` is ranked, and the other lists have their strongest case first.
+ * @param {Counted} counted
+ */
 export function arrange({ statements, statement_result: { shares, uniting, dividing, group_sizes } }) {
   /** @type {(id: string) => Row["verdict"]} */
   function verdictOf(id) {
@@ -67,7 +70,10 @@ function groupShare(share) {
   return share >= HIGHEST ? `≥ ${percent(share)}` : percent(share);
 }
 
-/** Where the two groups stand, on a line from nobody to everybody. @param {Row} row */
+/**
+ * Where the two groups stand, on a line from nobody to everybody.
+ * @param {Row} row
+ */
 function renderGroupsLine({ agree, group_agree }) {
   if (!group_agree) return agree === null ? nothing : html`<p class="soft">${t("result.few_in_group")}</p>`;
   const low = Math.min(...group_agree);
@@ -90,11 +96,17 @@ const renderGroupLegend = ({ groupSizes }) =>
         ${groupSizes.map((count, group) => html`<span><i data-group=${group}></i> ${t("result.people", { count })}</span> `)}</p>`
     : nothing;
 
-/** A statement's shares, in all and in each group. @type {(row: Row, result: Result) => Content} */
+/**
+ * A statement's shares, in all and in each group.
+ * @type {(row: Row, result: Result) => Content}
+ */
 const renderShareCharts = (row, { groupSizes }) =>
   html`${renderVotesBar(row)}${groupSizes ? renderGroupsLine(row) : nothing}`;
 
-/** As `renderShareCharts`, for a statement that stands alone. @type {(row: Row, result: Result) => Content} */
+/**
+ * As `renderShareCharts`, for a statement that stands alone.
+ * @type {(row: Row, result: Result) => Content}
+ */
 export const renderSharesWithKey = (row, result) =>
   html`${renderVotesBar(row)}${result.groupSizes ? html`<div>${renderGroupLegend(result)}${renderGroupsLine(row)}</div>` : nothing}`;
 
@@ -104,17 +116,26 @@ const renderShareList = (rows, result, note = () => nothing) => html`
     ${rows.map((row) => html`<li><div><b class="statement">${row.text}</b>${renderOriginLine(row)} ${note(row)}</div>${renderShareCharts(row, result)}</li>`)}
   </ul>`;
 
-/** The statements with only the share that agrees. @type {(rows: Row[], note?: (row: Row) => Content) => Content} */
+/**
+ * The statements with only the share that agrees.
+ * @type {(rows: Row[], note?: (row: Row) => Content) => Content}
+ */
 export const renderAgreementList = (rows, note = () => nothing) => html`
   <ul class="agreements">
     ${rows.map((row) => html`<li><p><b>${percent(row.agree)}</b> <span class="soft">${t("result.share.agree")}</span></p><div><p>${row.text}</p>${note(row)}</div></li>`)}
   </ul>`;
 
-/** Without groups, nobody can tell whether a minority agrees too, so the title says only that most agree. @type {(name: "uniting" | "dividing", result: Result) => string} */
+/**
+ * Without groups, nobody can tell whether a minority agrees too, so the title says only that most agree.
+ * @type {(name: "uniting" | "dividing", result: Result) => string}
+ */
 export const verdictTitle = (name, { groupSizes }) =>
   t(name === "uniting" && !groupSizes ? "result.most_agree" : `result.${name}`);
 
-/** Says what it takes to unite or to divide, or that no statement does. @type {(name: "uniting" | "dividing", result: Result) => string} */
+/**
+ * Says what it takes to unite or to divide, or that no statement does.
+ * @type {(name: "uniting" | "dividing", result: Result) => string}
+ */
 export function verdictText(name, result) {
   const basis = result.groupSizes ? "groups" : "plain";
   return t(result[name].length ? `result.${name}.${basis}` : `result.none_${name}.${basis}`);
@@ -137,7 +158,10 @@ function renderVerdictTag({ verdict }, { groupSizes }) {
   return verdict ? tag(t("result.dividing_tag"), "neutral") : nothing;
 }
 
-/** Every statement, who answered, and the method. @type {(result: Result, note?: (row: Row) => Content) => Content} */
+/**
+ * Every statement, who answered, and the method.
+ * @type {(result: Result, note?: (row: Row) => Content) => Content}
+ */
 function renderAppendix(result, note = () => nothing) {
   const steps = /** @type {const} */ (["sums", "groups", "conditions", "verdicts", "margin", "hidden"]);
   const all = renderShareList(result.all, result, (row) => [renderVerdictTag(row, result), note(row)]);
@@ -149,7 +173,10 @@ function renderAppendix(result, note = () => nothing) {
 
 export const renderTooFew = () => card({ title: t("result.too_few") }, html`<p>${t("result.too_few_about")}</p>`);
 
-/** What officers see: each statement with its shares, in all and in each group. @param {Counted} counted */
+/**
+ * What officers see: each statement with its shares, in all and in each group.
+ * @param {Counted} counted
+ */
 export function renderFullResult(counted) {
   const result = arrange(counted);
   const renderSection = (/** @type {"uniting" | "dividing"} */ name) => html`

@@ -32,7 +32,10 @@ const MAX_BATCH = 1000;
 /** @param {Participant} participant */
 export const participantName = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
 
-/** Returns those who have a seat or wait for one. @type {(session_id: string) => Promise<Participant[]>} */
+/**
+ * Returns those who have a seat or wait for one.
+ * @type {(session_id: string) => Promise<Participant[]>}
+ */
 export async function fetchSessionParticipants(session_id) {
   const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id } });
   const current = all.filter(({ state }) => state !== "withdrawn");

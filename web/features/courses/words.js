@@ -21,11 +21,17 @@ export function seatsOf({ free_seats: count }) {
   return count ? t("courses.free_seats", { count }) : t("courses.full");
 }
 
-/** `12 feb. 2027 18:00 · Folkets hus, 14 km · 6 lediga platser` @param {Upcoming} session */
+/**
+ * `12 feb. 2027 18:00 · Folkets hus, 14 km · 6 lediga platser`
+ * @param {Upcoming} session
+ */
 export const aboutSession = (session) =>
   [whenOf(session), whereOf(session), seatsOf(session)].filter(Boolean).join(" · ");
 
-/** For a row whose badge has the date: `Fredag 18:00 · Folkets hus · Fullt` @param {Upcoming} session */
+/**
+ * For a row whose badge has the date: `Fredag 18:00 · Folkets hus · Fullt`
+ * @param {Upcoming} session
+ */
 export function besideDate(session) {
   const { starts_on, starts_at } = session;
   if (!starts_on) return aboutSession(session);

@@ -6,15 +6,24 @@ import { expectedText, formatValue, goalName, isBehind, isSum, renderGoalBar } f
 import { shortMonth } from "./months.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Metrics["PointResponse"]} Point One day or month, which ends on `to`. For a yearly sum, `total` is the sum so far. */
-/** @typedef {{shareOfYear: number, value: number}} Sample `shareOfYear` is 0 at the end of last year, and 1 at the end of this. */
+/**
+ * One day or month, which ends on `to`. For a yearly sum, `total` is the sum so far.
+ * @typedef {Metrics["PointResponse"]} Point
+ */
+/**
+ * `shareOfYear` is 0 at the end of last year, and 1 at the end of this.
+ * @typedef {{shareOfYear: number, value: number}} Sample
+ */
 
 const WIDTH = 280;
 const HEIGHT = 64;
 const MAX_DAILY_POINTS = 60;
 const WEEK_DAYS = 7;
 
-/** Returns the values to render. A yearly sum, such as members recruited, starts at zero. @type {(year: number, goal: Goal, points: Point[]) => Sample[]} */
+/**
+ * Returns the values to render. A yearly sum, such as members recruited, starts at zero.
+ * @type {(year: number, goal: Goal, points: Point[]) => Sample[]}
+ */
 function samplesOf(year, goal, points) {
   const endOfLastYear = Date.UTC(year - 1, 11, 31);
   const endOfYear = Date.UTC(year, 11, 31);
@@ -29,7 +38,10 @@ function samplesOf(year, goal, points) {
   return isSum(goal) ? [{ shareOfYear: 0, value: 0 }, ...samples] : samples;
 }
 
-/** Returns the function that turns a value into a y coordinate, which is 0 at the top. @type {(goal: Goal, samples: Sample[]) => (value: number) => number} */
+/**
+ * Returns the function that turns a value into a y coordinate, which is 0 at the top.
+ * @type {(goal: Goal, samples: Sample[]) => (value: number) => number}
+ */
 function verticalScale({ kind, target }, samples) {
   const values = samples.map(({ value }) => value);
   if (target) values.push(target);
@@ -56,13 +68,19 @@ function toneOf(goal) {
   return ["met", "on_pace"].includes(goal.status) ? "good" : "unknown";
 }
 
-/** A result of zero is rendered only once something is expected, so that it can be compared with the pace. @param {Goal} goal */
+/**
+ * A result of zero is rendered only once something is expected, so that it can be compared with the pace.
+ * @param {Goal} goal
+ */
 function isWorthDrawing({ value, expected, status, yes_or_no }) {
   if (value === null || yes_or_no) return false;
   return value !== 0 || (Boolean(expected) && status !== "too_early" && status !== "not_started");
 }
 
-/** Renders the year's curve, or a plain bar if there are no points for one. @type {(scoreboard: Scoreboard, goal: Goal, points: Point[]) => unknown} */
+/**
+ * Renders the year's curve, or a plain bar if there are no points for one.
+ * @type {(scoreboard: Scoreboard, goal: Goal, points: Point[]) => unknown}
+ */
 export function renderCurve({ year }, goal, points) {
   if (!isWorthDrawing(goal)) return nothing;
   const samples = samplesOf(year, goal, points);

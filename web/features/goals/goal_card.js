@@ -48,19 +48,34 @@ const ICONS = { met: "check", on_pace: "trending-up", behind: "clock" };
 /** The statuses, and "nothing" for a target without a value: see `stateOf`. */
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
 
-/** A goal's name. A goal that was added to the programme after the page loaded is shown by its key. @param {string} key */
+/**
+ * A goal's name. A goal that was added to the programme after the page loaded is shown by its key.
+ * @param {string} key
+ */
 export const goalName = (key) => translate(programme.goals[key]?.name) || key.replaceAll("_", " ");
 
-/** What a goal counts, if the programme says so. @param {string} key */
+/**
+ * What a goal counts, if the programme says so.
+ * @param {string} key
+ */
 export const meaningOf = (key) => translate(programme.goals[key]?.meaning);
 
-/** A goal's counter without its part: `obligations` for `obligations.welcome_call`. @param {{counts: string}} goal */
+/**
+ * A goal's counter without its part: `obligations` for `obligations.welcome_call`.
+ * @param {{counts: string}} goal
+ */
 export const counterOf = ({ counts }) => counts.split(".")[0];
 
-/** Whether a goal is about offering a course that members are owed. @param {{counts: string}} goal */
+/**
+ * Whether a goal is about offering a course that members are owed.
+ * @param {{counts: string}} goal
+ */
 export const isOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
 
-/** Whether a unit has goals. A side organisation has none, since its clubs count in their branches. @param {{kind: string}} unit */
+/**
+ * Whether a unit has goals. A side organisation has none, since its clubs count in their branches.
+ * @param {{kind: string}} unit
+ */
 export const isMeasured = ({ kind }) => kind !== "side_organisation";
 
 export const renderNotMeasured = () => card({}, emptyState(t("goals.not_measured")));
@@ -79,7 +94,10 @@ export function appliesTo(goal, { value, status } = goal) {
   return Boolean(value) || (status !== "no_target" && status !== "closed");
 }
 
-/** Whether a goal has a result that is worth a row on the goal board. @param {Goal} goal */
+/**
+ * Whether a goal has a result that is worth a row on the goal board.
+ * @param {Goal} goal
+ */
 export function hasSomethingToShow(goal) {
   // "No" would blame a branch for missing a conference that has not been held yet.
   const awaitsConference = goal.counts === "conference" && !goal.value && goal.status === "too_early";
@@ -94,13 +112,19 @@ export function hasSomethingToShow(goal) {
 export const withMembers = (results) =>
   results.some((result) => result.members) ? results.filter((result) => result.members || result.value) : results;
 
-/** The name of a figure without a target, or of an arena, a source or a reason for leaving. @param {string} key */
+/**
+ * The name of a figure without a target, or of an arena, a source or a reason for leaving.
+ * @param {string} key
+ */
 export function labelOf(key) {
   const name = `goals.name.${key}`;
   return isTextKey(name) ? t(name) : key.replaceAll("_", " ");
 }
 
-/** What a figure without a target counts. @param {string} key */
+/**
+ * What a figure without a target counts.
+ * @param {string} key
+ */
 export function definitionOf(key) {
   const meaning = `goals.meaning.${key}`;
   return isTextKey(meaning) ? t(meaning) : "";
@@ -119,7 +143,10 @@ export function partName(goal, key) {
   return translate(name) || key.replaceAll("_", " ");
 }
 
-/** Whether the value is a sum for the year, which grows from day to day. @param {Pick<Goal, "kind">} goal */
+/**
+ * Whether the value is a sum for the year, which grows from day to day.
+ * @param {Pick<Goal, "kind">} goal
+ */
 export const isSum = ({ kind }) => kind === "flow" || kind === "ceiling";
 
 /** @param {Pick<Goal, "kind">} goal */
@@ -136,10 +163,16 @@ export const isBehind = ({ status }) => status === "behind" || status === "misse
 export const behindFirst = (results) =>
   [...results].sort((a, b) => Number(isBehind(b)) - Number(isBehind(a)) || compareTexts(a.name, b.name));
 
-/** The status, or "nothing" if there is a target but no value yet. @param {Result} result */
+/**
+ * The status, or "nothing" if there is a target but no value yet.
+ * @param {Result} result
+ */
 export const goalState = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
 
-/** The status as a tag. A provisional success may yet turn into a failure, so it says "so far", and is not green. @param {Result} result */
+/**
+ * The status as a tag. A provisional success may yet turn into a failure, so it says "so far", and is not green.
+ * @param {Result} result
+ */
 export function renderGoalStatusTag(result, { hasIcon = false } = {}) {
   const text = t(`goals.state.${goalState(result)}`);
   const colour = COLOURS[goalState(result)];
@@ -178,33 +211,54 @@ export function expectedText(goal) {
   return formatValue(goal, goal.kind === "ceiling" ? Math.floor(expected) : expected);
 }
 
-/** Marks a target that was set for an earlier year. @param {number | null | undefined} year */
+/**
+ * Marks a target that was set for an earlier year.
+ * @param {number | null | undefined} year
+ */
 export const renderCarriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
-/** Whether a result is compared with the unit's own target, because it has no other. @param {Partial<Pick<Goal, "target_from">>} goal */
+/**
+ * Whether a result is compared with the unit's own target, because it has no other.
+ * @param {Partial<Pick<Goal, "target_from">>} goal
+ */
 export const isJudgedByOwnTarget = ({ target_from }) => target_from === "local";
 
-/** Marks a figure such as "0 of 12", if the 12 is the unit's own target. @param {Partial<Pick<Goal, "target_from">>} goal */
+/**
+ * Marks a figure such as "0 of 12", if the 12 is the unit's own target.
+ * @param {Partial<Pick<Goal, "target_from">>} goal
+ */
 export const renderOwnTargetNote = (goal) =>
   isJudgedByOwnTarget(goal) ? html`<small class="detail">${t("goals.local_target")}</small>` : nothing;
 
-/** A unit's own target, if it has set one. Its number is left out where the figure already has it. @param {Goal} goal */
+/**
+ * A unit's own target, if it has set one. Its number is left out where the figure already has it.
+ * @param {Goal} goal
+ */
 export function renderOwnTarget(goal) {
   if (!goal.local_target) return nothing;
   const number = isJudgedByOwnTarget(goal) ? nothing : html`: <b>${formatValue(goal, goal.local_target)}</b>`;
   return html`<small class="nowrap">${t("goals.local_target")}${number}</small>`;
 }
 
-/** @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure What it takes to word a result with its target. */
+/**
+ * What it takes to word a result with its target.
+ * @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure
+ */
 
-/** A result without its target: `23`, `54%` or `Yes`. @param {Pick<Figure, "kind" | "value" | "yes_or_no">} goal */
+/**
+ * A result without its target: `23`, `54%` or `Yes`.
+ * @param {Pick<Figure, "kind" | "value" | "yes_or_no">} goal
+ */
 export function valueText(goal) {
   if (goal.yes_or_no) return t(goal.value ? "goals.yes" : "goals.no");
   return formatValue(goal, goal.value);
 }
 
-/** Compares a panel's result with its baseline. @type {(share: number, baseline: number) => string} */
+/**
+ * Compares a panel's result with its baseline.
+ * @type {(share: number, baseline: number) => string}
+ */
 function changeWords(share, baseline) {
   if (formatPercent(share) === formatPercent(baseline)) return t("goals.unchanged");
   return t(share > baseline ? "goals.up_from" : "goals.down_from", { baseline: formatPercent(baseline) });
@@ -226,7 +280,10 @@ function targetWords(goal) {
   return ` ${t(goal.kind === "ceiling" ? "goals.of_at_most" : "goals.of", { target })}`;
 }
 
-/** Words a result with its target, as in `23 of 28`. Every screen uses this wording. @param {Figure} goal */
+/**
+ * Words a result with its target, as in `23 of 28`. Every screen uses this wording.
+ * @param {Figure} goal
+ */
 export const figureText = (goal) => `${valueText(goal)}${targetWords(goal)}`;
 
 /**
@@ -239,7 +296,10 @@ export function renderFigure(goal, year = null) {
   return html`<span class="figure"><b>${valueText(goal)}</b>${targetWords(goal)}${period}</span>`;
 }
 
-/** The label for members who still wait for a call or an offer, but whose deadline has not passed. @param {{counts: string}} goal */
+/**
+ * The label for members who still wait for a call or an offer, but whose deadline has not passed.
+ * @param {{counts: string}} goal
+ */
 export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offer" : "goals.not_yet_late");
 
 /**
@@ -249,7 +309,10 @@ export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offe
  */
 export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
 
-/** The bar ends at the target, so a goal without one has no bar. Nor has a yes or no. @param {Result} result */
+/**
+ * The bar ends at the target, so a goal without one has no bar. Nor has a yes or no.
+ * @param {Result} result
+ */
 export const renderGoalBar = (result) =>
   result.target && result.value !== null && !result.yes_or_no
     ? bar(withoutLapsed(result) / result.target, { isBehind: isBehind(result) })
@@ -277,7 +340,10 @@ export function renderValueLink(goal, url, text) {
 export const renderGoalLink = (scoreboard, goal) =>
   renderValueLink(goal, goalUrl(scoreboard, goal.key), goalName(goal.key));
 
-/** Words a wave's change in percentage points, and whether it exceeds the margin of error. @param {Metrics["WaveResponse"]} wave */
+/**
+ * Words a wave's change in percentage points, and whether it exceeds the margin of error.
+ * @param {Metrics["WaveResponse"]} wave
+ */
 export function describeChange({ change, more_than_noise }) {
   if (change === null) return "";
   const points = `${change < 0 ? "−" : "+"}${formatNumber(100 * Math.abs(change))}`;

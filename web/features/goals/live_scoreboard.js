@@ -28,7 +28,10 @@ export function poll(task, intervalMs) {
   }, intervalMs);
 }
 
-/** Without a year, the scoreboard moves on to the new one at midnight. @param {{unit: string, year?: number}} query */
+/**
+ * Without a year, the scoreboard moves on to the new one at midnight.
+ * @param {{unit: string, year?: number}} query
+ */
 export function loadScoreboard(query) {
   const scoreboard = createResource(() => get("/metrics/goals", { query }));
   // `createResource` itself tries again after a failure.
@@ -62,7 +65,10 @@ function togglePause() {
 
 export const renderPauseButton = () => button(t(isPaused() ? "goals.resume" : "goals.pause"), togglePause);
 
-/** Warns if the updates are paused, or if events wait to be counted. @param {Scoreboard} scoreboard */
+/**
+ * Warns if the updates are paused, or if events wait to be counted.
+ * @param {Scoreboard} scoreboard
+ */
 export function renderFreshnessNotice({ current, behind_seconds: seconds }) {
   if (isPaused())
     return html`<div class="heading"><p class="soft">${t("goals.paused")}</p>${renderPauseButton()}</div>`;

@@ -21,7 +21,10 @@ import { loadFollowing, renderFreshnessNotice } from "./live_scoreboard.js";
 import { isEarlyInYear, renderMonthBars } from "./months.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Metrics["PointResponse"]} Point One day or month, which ends on `to`. For a yearly sum, `total` is the sum so far. */
+/**
+ * One day or month, which ends on `to`. For a yearly sum, `total` is the sum so far.
+ * @typedef {Metrics["PointResponse"]} Point
+ */
 
 const WEEK_DAYS = 7;
 /** The counters that have a wording of their own. Other goals are called by their names. */
@@ -43,7 +46,10 @@ async function fetchPoints(scoreboard, { key, kind }) {
   return (await get("/metrics/goals/{key}/series", { path: { key }, query })).points;
 }
 
-/** Says how much a flow has grown in the past week, or returns null if it has not. @type {(goal: Goal, points: Point[]) => string | null} */
+/**
+ * Says how much a flow has grown in the past week, or returns null if it has not.
+ * @type {(goal: Goal, points: Point[]) => string | null}
+ */
 function describeGrowth({ key, kind, counts: goalCounter }, points) {
   const count = points.slice(-WEEK_DAYS).reduce((sum, { value }) => sum + (value ?? 0), 0);
   if (kind !== "flow" || count <= 0) return null;
@@ -74,9 +80,15 @@ function renderGoalCard(scoreboard, goal, points) {
  * @param {Resource<Scoreboard>} scoreboard
  */
 export function mainGoals(scoreboard) {
-  /** By goal, a function that returns its points, and reloads them if its argument has changed. @type {Map<string, (state: unknown) => Resource<Point[]>>} */
+  /**
+   * By goal, a function that returns its points, and reloads them if its argument has changed.
+   * @type {Map<string, (state: unknown) => Resource<Point[]>>}
+   */
   const loaders = new Map();
-  /** Returns a goal's points. They load at the first call, and again when its value or the day has changed. @type {(shown: Scoreboard, goal: Goal) => Resource<Point[]>} */
+  /**
+   * Returns a goal's points. They load at the first call, and again when its value or the day has changed.
+   * @type {(shown: Scoreboard, goal: Goal) => Resource<Point[]>}
+   */
   function pointsOf(shown, goal) {
     // The loader outlives `shown`, the scoreboard of this rendering, so it reads the points for the latest scoreboard.
     const loader = loaders.get(goal.key) ?? loadFollowing(() => fetchPoints(scoreboard.value ?? shown, goal));

@@ -6,7 +6,10 @@ import { PARTY } from "../../api/session.js";
 
 const MARGIN = 0.08;
 
-/** The corners of a path that `scripts/make-map` wrote. @param {string} path */
+/**
+ * The corners of a path that `scripts/make-map` wrote.
+ * @param {string} path
+ */
 const cornersOf = (path) =>
   path.split("M").flatMap((ring) => {
     let x = 0;
@@ -18,7 +21,10 @@ const cornersOf = (path) =>
     });
   });
 
-/** Returns the smallest rectangle around these shapes. @param {string[]} paths */
+/**
+ * Returns the smallest rectangle around these shapes.
+ * @param {string[]} paths
+ */
 export function boundsOfShapes(paths) {
   const corners = paths.flatMap(cornersOf);
   const xs = corners.map(({ x }) => x);
@@ -28,7 +34,10 @@ export function boundsOfShapes(paths) {
   return { left, top, width: Math.max(...xs) - left, height: Math.max(...ys) - top };
 }
 
-/** The part of the map around these shapes. A single one is shown with its neighbours. @param {string[]} paths */
+/**
+ * The part of the map around these shapes. A single one is shown with its neighbours.
+ * @param {string[]} paths
+ */
 function viewBoxOf(paths) {
   const { left, top, width, height } = boundsOfShapes(paths);
   const margin = Math.max(width, height) * (paths.length === 1 ? 1 : MARGIN);

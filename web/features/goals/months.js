@@ -7,14 +7,23 @@ import { html } from "../../ui/html.js";
 import { counterOf, formatValue, goalName } from "./goal_card.js";
 import { t } from "./texts/index.js";
 
-/** Returns whether a day is in January or February. @param {string} day */
+/**
+ * Returns whether a day is in January or February.
+ * @param {string} day
+ */
 export const isEarlyInYear = (day) => day.slice(5, 7) <= "02";
 
-/** Only conversations need the explanation, as an election multiplies them. @type {(goal: Goal, year: number) => boolean} */
+/**
+ * Only conversations need the explanation, as an election multiplies them.
+ * @type {(goal: Goal, year: number) => boolean}
+ */
 const isRaisedByElection = (goal, year) =>
   counterOf(goal) === "conversations" && Boolean(programme.elections?.years.includes(year));
 
-/** Returns `2025`, or `2026, an election year`. @type {(goal: Goal, year: number) => string} */
+/**
+ * Returns `2025`, or `2026, an election year`.
+ * @type {(goal: Goal, year: number) => string}
+ */
 export const describeYear = (goal, year) =>
   isRaisedByElection(goal, year) ? t("goals.election_year", { year: String(year) }) : String(year);
 

@@ -9,7 +9,10 @@ import { t } from "./texts/index.js";
 /** @param {string} code */
 export const fetchContactAddress = (code) => get("/membership/units/{code}/contact-address", { path: { code } });
 
-/** Says where a unit's replies go, and from where it inherits that. @type {(contact: Membership["ContactAddressResponse"], code: string) => unknown} */
+/**
+ * Says where a unit's replies go, and from where it inherits that.
+ * @type {(contact: Membership["ContactAddressResponse"], code: string) => unknown}
+ */
 export function describeReplies({ email, unit, unit_name }, code) {
   if (!email) return html`<p class="ds-alert" data-color="warning">${t("contact.none")}</p>`;
   const origin = unit === PARTY ? t("contact.from_party") : t("contact.from", { unit: unit_name ?? "" });
@@ -17,7 +20,10 @@ export function describeReplies({ email, unit, unit_name }, code) {
     ${unit === code ? nothing : html`<small class="detail">${origin}</small>`}</p>`;
 }
 
-/** Returns the function that says, in a form for mail, where the replies go, or that nobody gets the mail. @param {string} code */
+/**
+ * Returns the function that says, in a form for mail, where the replies go, or that nobody gets the mail.
+ * @param {string} code
+ */
 export function createReplyNotice(code) {
   const contact = createStaticResource(() => fetchContactAddress(code));
   const transport = createStaticResource(() => get("/mail/transport", {}));

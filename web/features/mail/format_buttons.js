@@ -5,7 +5,10 @@ import { t } from "./texts/index.js";
 
 /** @typedef {{name: "bold" | "italic" | "heading" | "list" | "link", before: string, after: string, startsLine?: boolean}} Format */
 
-/** The Markdown that each button puts around the selected text. @type {Format[]} */
+/**
+ * The Markdown that each button puts around the selected text.
+ * @type {Format[]}
+ */
 const FORMATS = [
   { name: "bold", before: "**", after: "**" },
   { name: "italic", before: "*", after: "*" },
@@ -20,7 +23,10 @@ const FORMATS = [
  */
 const markLines = (text, { before, after }) => text.replace(/\S(.*\S)?/g, (line) => before + line + after);
 
-/** Puts a mark such as "- " at the start of each selected line. @type {(area: HTMLTextAreaElement, format: Format) => void} */
+/**
+ * Puts a mark such as "- " at the start of each selected line.
+ * @type {(area: HTMLTextAreaElement, format: Format) => void}
+ */
 function formatLines(area, format) {
   const { value, selectionStart, selectionEnd } = area;
   const lineStart = value.slice(0, selectionStart).lastIndexOf("\n") + 1;

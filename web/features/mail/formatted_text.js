@@ -10,7 +10,10 @@ const ENTITIES = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#34;
 /** @param {string} text */
 const decode = (text) => text.replace(/&#?\w+;/g, (entity) => ENTITIES[entity] ?? entity);
 
-/** @param {string} name @param {string} tag */
+/**
+ * @param {string} name
+ * @param {string} tag
+ */
 function createElement(name, tag) {
   const element = document.createElement(name);
   const [, attribute, value = ""] = tag.match(/ (href|value)="([^"]*)"/) ?? [];
@@ -19,11 +22,17 @@ function createElement(name, tag) {
   return element;
 }
 
-/** Returns the text as mail formats it. @param {string} text */
+/**
+ * Returns the text as mail formats it.
+ * @param {string} text
+ */
 export const formattedText = async (text) =>
   elementsOf((await post("/mail/mailings/preview", { body: { text } })).html);
 
-/** Pages may not parse markup, so this builds the few elements that mail's HTML can have. @param {string} html */
+/**
+ * Pages may not parse markup, so this builds the few elements that mail's HTML can have.
+ * @param {string} html
+ */
 export function elementsOf(html) {
   const root = Object.assign(document.createElement("div"), { className: "formatted" });
   /** @type {HTMLElement} */
@@ -38,6 +47,9 @@ export function elementsOf(html) {
   return root;
 }
 
-/** `Agenda.pdf (120 kB)` @param {Mail["FileResponse"]} file */
+/**
+ * `Agenda.pdf (120 kB)`
+ * @param {Mail["FileResponse"]} file
+ */
 export const describeFile = ({ name, size }) =>
   `${name} (${size < 1e6 ? `${Math.ceil(size / 1000)} kB` : `${formatNumber(size / 1e6)} MB`})`;

@@ -16,14 +16,23 @@ import { formatButtons } from "./format_buttons.js";
 import { describeFile, formattedText } from "./formatted_text.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause Why a file is refused. */
-/** @typedef {{text: string, time: string}} Typed `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone, or empty for at once. */
+/**
+ * Why a file is refused.
+ * @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause
+ */
+/**
+ * `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone, or empty for at once.
+ * @typedef {{text: string, time: string}} Typed
+ */
 
 const MAX_BYTES = 5_000_000;
 const MAX_FILES = 20;
 const ACCEPT = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.odp,.jpg,.jpeg,.png,.gif,.txt,.csv";
 
-/** Returns null if the file cannot be read. @type {(file: File) => Promise<string | null>} */
+/**
+ * Returns null if the file cannot be read.
+ * @type {(file: File) => Promise<string | null>}
+ */
 const readBase64 = (file) =>
   new Promise((resolve) => {
     const reader = new FileReader();
@@ -38,7 +47,10 @@ const describeRefusal = (name, cause) => t(`mailings.file.${cause}`, { name });
 export class MessageFields {
   /** @type {(Mail["FileRequest"] & {size: number})[]} */
   #files = [];
-  /** Why files that were just chosen are not attached. @type {string[]} */
+  /**
+   * Why files that were just chosen are not attached.
+   * @type {string[]}
+   */
   #refusals = [];
 
   /**
@@ -79,7 +91,10 @@ export class MessageFields {
     rerender();
   }
 
-  /** Attaches a file. Returns why it cannot, or null. @type {(file: File) => Promise<Cause | null>} */
+  /**
+   * Attaches a file. Returns why it cannot, or null.
+   * @type {(file: File) => Promise<Cause | null>}
+   */
   async #tryToAttach(file) {
     const { name, size } = file;
     const totalBytes = this.#files.reduce((sum, otherFile) => sum + otherFile.size, size);
@@ -168,7 +183,10 @@ export class MessageFields {
     });
   }
 
-  /** Returns the sentence for a file that the mail service refused, or undefined for any other error. @param {ApiError} error */
+  /**
+   * Returns the sentence for a file that the mail service refused, or undefined for any other error.
+   * @param {ApiError} error
+   */
   explain(error) {
     const file = /** @type {{index: number, cause: Cause} | undefined} */ (error.more.file);
     return file && describeRefusal(this.#files[file.index]?.name ?? "", file.cause);
@@ -192,7 +210,10 @@ export class MessageFields {
     return this.send((values) => post("/mail/invitations", { body: { ...invitation, ...values } }));
   }
 
-  /** Returns a sentence that says when a scheduled message will be sent. @param {string} ifAtOnce The sentence otherwise. */
+  /**
+   * Returns a sentence that says when a scheduled message will be sent.
+   * @param {string} ifAtOnce The sentence otherwise.
+   */
   describeSending(ifAtOnce) {
     return this.#sendAt ? t("mailings.scheduled_about", { when: formatInstant(this.#sendAt) }) : ifAtOnce;
   }

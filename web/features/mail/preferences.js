@@ -21,7 +21,10 @@ export const choose = (save, name, isWanted) =>
     return { successMessage, undo: () => save({ [name]: !isWanted }) };
   });
 
-/** Only officers get Monday's mail. @type {(save: Save, preferences: Mail["Preferences"], isOfficer: boolean) => unknown} */
+/**
+ * Only officers get Monday's mail.
+ * @type {(save: Save, preferences: Mail["Preferences"], isOfficer: boolean) => unknown}
+ */
 export function renderPreferenceCards(save, preferences, isOfficer) {
   const groups = GROUPS.filter((name) => isOfficer || name !== "week");
   /** @param {Name} name */

@@ -9,7 +9,10 @@ import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Omit<Mail["CountRequest"], "unit" | "sent_as">} Selection */
-/** @typedef {{reason: "guest" | "waiting" | "other_unit" | "over_limit", count: number}} LeftOut Participants of an activity whom a selection lacks. */
+/**
+ * Participants of an activity whom a selection lacks.
+ * @typedef {{reason: "guest" | "waiting" | "other_unit" | "over_limit", count: number}} LeftOut
+ */
 
 /** The most members that a selection can name by their ids. */
 export const MAX_CHOSEN = 1000;
@@ -51,13 +54,19 @@ export function roleField(fields, { role }, onChange) {
   });
 }
 
-/** Says how many will get a message. @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
+/**
+ * Says how many will get a message.
+ * @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown}
+ */
 export const describeAudience = ({ recipients: count }, { member_list }) =>
   member_list === "prospects"
     ? html`<p><b>${t("mailings.prospects_get", { count })}</b></p><p class="soft">${t("mailings.prospects_about")}</p>`
     : html`<p><b>${t("mailings.will_get", { count })}</b></p>`;
 
-/** Says how many can get a letter, if any. @type {(audience: Mail["AudienceResponse"], selection: Selection) => string} */
+/**
+ * Says how many can get a letter, if any.
+ * @type {(audience: Mail["AudienceResponse"], selection: Selection) => string}
+ */
 export function describeLetters({ no_address, bounced_before }, { member_list }) {
   const count = member_list === "prospects" ? 0 : no_address + bounced_before;
   return count ? t("mailings.by_letter", { count }) : "";

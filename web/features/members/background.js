@@ -36,7 +36,10 @@ export function renderBackgroundFields(fields, { birth_date: born, gender, union
     ${isInUse("union") ? renderUnionFields() : nothing}`;
 }
 
-/** An unchanged union keeps the time of its consent. @type {(values: Values, before: Background["union"]) => Background["union"]} */
+/**
+ * An unchanged union keeps the time of its consent.
+ * @type {(values: Values, before: Background["union"]) => Background["union"]}
+ */
 function unionIn(values, before) {
   const organisation = values.text("union");
   const official = values.isChecked("union_official");

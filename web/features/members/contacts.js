@@ -24,7 +24,10 @@ export function renderAskLine(...contacts) {
   return person ? html`<span class="way">${t("me.ask")} ${person}</span>` : nothing;
 }
 
-/** Returns the officers whom a unit's members are told to ask. Only its own members learn of any. @param {string} unit */
+/**
+ * Returns the officers whom a unit's members are told to ask. Only its own members learn of any.
+ * @param {string} unit
+ */
 export async function fetchOfficers(unit) {
   const [{ items }, { name }] = await Promise.all([get("/membership/me/contacts", {}), getUnit(unit)]);
   return items.filter((contact) => contact.relation === "officer" && contact.unit_name === name);

@@ -11,7 +11,10 @@ import { language as pageLanguage } from "../../texts/language.js";
 import { programme, publicPaths } from "../../texts/programme.js";
 
 /** @typedef {Record<string, unknown>} Row */
-/** @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader `units` has the units' names by code. */
+/**
+ * `units` has the units' names by code.
+ * @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader
+ */
 
 const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:60rem;margin:2rem auto;padding:0 1rem}
 h2{margin-top:2.5rem;border-bottom:2px solid}h3{margin-bottom:.25rem}table{border-collapse:collapse;width:100%}
@@ -24,7 +27,10 @@ const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
 /** The fields whose values are words from fixed lists. What people wrote is never translated. */
 const WITH_WORDS =
   /^(answer|arena|as|choice|gender|kind|departure_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|what|wish)$/;
-/** The fields whose words the programme translates. @type {Record<string, typeof programme.topics>} */
+/**
+ * The fields whose words the programme translates.
+ * @type {Record<string, typeof programme.topics>}
+ */
 const NAMED_BY_PROGRAMME = {
   interests: programme.topics,
   topic: programme.topics,
@@ -33,7 +39,10 @@ const NAMED_BY_PROGRAMME = {
   kind: programme.course_kinds,
 };
 
-/** @param {unknown} value @returns {value is Row} */
+/**
+ * @param {unknown} value
+ * @returns {value is Row}
+ */
 const isRow = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** @param {string} text */
@@ -62,7 +71,10 @@ function describe(reader, field, value) {
   return describeText(reader, field, String(value));
 }
 
-/** Words a single value, by its form or by its field's name. @type {(reader: Reader, field: string, text: string) => string} */
+/**
+ * Words a single value, by its form or by its field's name.
+ * @type {(reader: Reader, field: string, text: string) => string}
+ */
 function describeText({ language, units }, field, text) {
   const region = programme.locales[language];
   if (ID.test(text)) return "";
@@ -78,14 +90,21 @@ function describeText({ language, units }, field, text) {
   return word || named || text;
 }
 
-/** Returns the label and the text of each field that has something to show. @type {(reader: Reader, row: Row) => [string, string][]} */
+/**
+ * Returns the label and the text of each field that has something to show.
+ * @type {(reader: Reader, row: Row) => [string, string][]}
+ */
 const pairs = (reader, row) =>
   Object.entries(row).flatMap(([field, value]) => {
     const text = field === "unit_name" ? "" : describe(reader, field, value);
     return text ? [[labelFor(field, reader.language), text]] : [];
   });
 
-/** Moves the fields that are nested in `personal`, such as the name, to the front of the row. @param {Row} row @returns {Row} */
+/**
+ * Moves the fields that are nested in `personal`, such as the name, to the front of the row.
+ * @param {Row} row
+ * @returns {Row}
+ */
 function flattened({ personal, ...others }) {
   // The mail service states its purpose in English, for operators, so the document leaves it out.
   const purpose = others.what === "mail" ? { purpose: null } : {};

@@ -15,7 +15,10 @@ import { renderNoSession } from "../courses/no_session.js";
 import { aboutSession } from "../courses/words.js";
 import { MessageFields } from "../mail/message_fields.js";
 
-/** @typedef {string[] | {selection: Selection, count: number}} Invited Members' ids, or a whole list with its size. */
+/**
+ * Members' ids, or a whole list with its size.
+ * @typedef {string[] | {selection: Selection, count: number}} Invited
+ */
 /** @typedef {{id: string, title: string, when: string, where: string | null | undefined}} Occasion */
 
 const MAX_RADIO_BUTTONS = 6;
@@ -113,8 +116,14 @@ function invite(kind, invited, within) {
   );
 }
 
-/** Needs `mail:invite`, and `mail:send` for a whole list. @type {(invited: Invited, unit: Pick<Unit, "code"> | string) => Promise<unknown>} */
+/**
+ * Needs `mail:invite`, and `mail:send` for a whole list.
+ * @type {(invited: Invited, unit: Pick<Unit, "code"> | string) => Promise<unknown>}
+ */
 export const inviteToActivity = (invited, unit) => invite("activity", invited, unit);
 
-/** Also needs `training:offer`. @type {typeof inviteToActivity} */
+/**
+ * Also needs `training:offer`.
+ * @type {typeof inviteToActivity}
+ */
 export const inviteToCourse = (invited, unit) => invite("course", invited, unit);

@@ -7,7 +7,10 @@ import { nothing } from "../../ui/html.js";
 
 export const HAS_LANGUAGES = programme.languages.length > 1;
 
-/** Returns the programme's language with this code, or else its first. @param {unknown} code */
+/**
+ * Returns the programme's language with this code, or else its first.
+ * @param {unknown} code
+ */
 export const knownLanguage = (code) =>
   programme.languages.find((language) => language === code) ?? programme.languages[0];
 

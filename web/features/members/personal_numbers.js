@@ -2,7 +2,10 @@
 
 import { programme } from "../../texts/programme.js";
 
-/** Twelve digits are easier to read as a day and four digits. @param {string} number */
+/**
+ * Twelve digits are easier to read as a day and four digits.
+ * @param {string} number
+ */
 export const formatPersonalNumber = (number) => number.replace(/^((?:19|20)\d{6})(\d{4})$/, "$1-$2");
 
 /**

@@ -39,7 +39,10 @@ export function propose(send, { about, successMessage }) {
   return openDialog(t("proposals.new"), (close) => renderResource(topics, () => form.render(close)));
 }
 
-/** For the page of a meeting that has begun, as its leader or an officer sees it. @param {Send} send */
+/**
+ * For the page of a meeting that has begun, as its leader or an officer sees it.
+ * @param {Send} send
+ */
 export function renderMeetingCard(send) {
   const texts = { about: t("proposals.meeting.who_sees"), successMessage: t("proposals.meeting.sent") };
   return card(

@@ -31,7 +31,10 @@ function renderStatusTag({ status, unit: origin, to_unit, to_unit_name, handled_
     : tag(t("proposals.status.passed", { unit }), "neutral", "arrow-up");
 }
 
-/** The status, the wording in the consultation if an officer edited it, and the answer. @param {Proposal} proposal */
+/**
+ * The status, the wording in the consultation if an officer edited it, and the answer.
+ * @param {Proposal} proposal
+ */
 export function renderOutcome(proposal) {
   const { text, wording, answer, handled_on } = proposal;
   const signed = handled_on ? t("proposals.signed", { day: formatDay(handled_on) }) : "";
@@ -40,5 +43,8 @@ export function renderOutcome(proposal) {
     ${answer ? bubble(html`<p class="prose">${answer}</p><p class="soft">${signed}</p>`) : nothing}`;
 }
 
-/** The beginning of a proposal, to name it in a label. @param {{text: string}} proposal */
+/**
+ * The beginning of a proposal, to name it in a label.
+ * @param {{text: string}} proposal
+ */
 export const proposalExcerpt = ({ text }) => (text.length > 60 ? `${text.slice(0, 60)}…` : text);

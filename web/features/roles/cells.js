@@ -17,7 +17,10 @@ export const ROLE_PURPOSES = {
   nominations: storedText("purpose.nominations"),
 };
 
-/** @typedef {string | null | undefined} Name It is missing if the person is erased, or belongs to another unit. */
+/**
+ * It is missing if the person is erased, or belongs to another unit.
+ * @typedef {string | null | undefined} Name
+ */
 
 /** @param {Name} name */
 export const displayName = (name) => name ?? t("roles.hidden_name");

@@ -11,7 +11,10 @@ import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["ListedRole"]} Holder */
 /** @typedef {Pick<Unit, "code" | "name">} NamedUnit */
-/** @typedef {{role: string, unit: NamedUnit, holder?: Holder}} Seat A role in a unit. Without a holder, it is vacant. */
+/**
+ * A role in a unit. Without a holder, it is vacant.
+ * @typedef {{role: string, unit: NamedUnit, holder?: Holder}} Seat
+ */
 
 export const ROLES_PURPOSE = storedText("purpose.roles");
 
@@ -21,7 +24,10 @@ export const seatTitle = ({ role, holder }) => holder?.title ?? roleTitle(role);
 /** @param {Seat} seat */
 export const isBoardSeat = ({ role, holder }) => programme.roles[role]?.board ?? holder?.sphere === "party";
 
-/** A member of another unit has no name here. @param {Holder} holder */
+/**
+ * A member of another unit has no name here.
+ * @param {Holder} holder
+ */
 export const holderName = ({ contact }) => contact?.name ?? t("roles.hidden_name");
 
 /**
@@ -47,7 +53,10 @@ function seatsOf(role, unit, holders) {
   return held.length ? held.map((holder) => ({ role, unit, holder })) : [{ role, unit }];
 }
 
-/** Returns the unit's roles, and then the other titles that it has elected people to. @param {NamedUnit} unit */
+/**
+ * Returns the unit's roles, and then the other titles that it has elected people to.
+ * @param {NamedUnit} unit
+ */
 export async function fetchOwnSeats(unit) {
   const holders = await fetchHolders("own", { unit: unit.code, open: true }, { purpose: ROLES_PURPOSE });
   const roles = ROLES.flatMap((role) => seatsOf(role, unit, holders));
@@ -72,10 +81,16 @@ export async function fetchChairSeats(unit) {
   ]);
 }
 
-/** A unit's name inside a sentence. @param {NamedUnit} unit */
+/**
+ * A unit's name inside a sentence.
+ * @param {NamedUnit} unit
+ */
 export const placeName = ({ code, name }) => (code === PARTY ? t("roles.party") : name);
 
-/** Returns, by role, how a unit's holders and the chairs directly below can sign in. @param {string} unit */
+/**
+ * Returns, by role, how a unit's holders and the chairs directly below can sign in.
+ * @param {string} unit
+ */
 export async function fetchStates(unit) {
   const lists = await Promise.all([
     getAll("/access/holders", { query: { unit, own: true } }),

@@ -12,7 +12,10 @@ export function roleName(role) {
   return isTextKey(key) ? t(key) : roleTitle(role);
 }
 
-/** Says why some of the person's roles give no access, and what to do. @param {Session} session */
+/**
+ * Says why some of the person's roles give no access, and what to do.
+ * @param {Session} session
+ */
 export function renderLockedRoles({ roles, method }) {
   const locked = roles.filter((heldRole) => !heldRole.is_open);
   if (!locked.length) return nothing;

@@ -23,7 +23,10 @@ const KIND = "member_education";
 const MAX_INVITED = 1000;
 const MAX_WILLING = 10;
 
-/** Opens an invitation to the nearest session, for everybody who is owed member education. @param {Unit} unit */
+/**
+ * Opens an invitation to the nearest session, for everybody who is owed member education.
+ * @param {Unit} unit
+ */
 export async function inviteOwed({ code: unit }) {
   /** @type {string[]} */
   let chosen = [];

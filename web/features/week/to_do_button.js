@@ -23,7 +23,10 @@ const importActions = () => import("./actions.js");
 const firstBranchQuery = ({ branches = [] }) =>
   branches.length && branches.length <= MAX_NAMED_UNITS ? { unit: branches[0] } : {};
 
-/** Returns the URL of the list that a to-do has counted, or null if its kind has no list. @param {ToDo} toDo */
+/**
+ * Returns the URL of the list that a to-do has counted, or null if its kind has no list.
+ * @param {ToDo} toDo
+ */
 function listUrl(toDo) {
   const { kind } = toDo;
   const inBranch = firstBranchQuery(toDo);
@@ -41,7 +44,10 @@ function listUrl(toDo) {
   return null;
 }
 
-/** Returns the URL of the screen on which a to-do is done, or null if it is done in a form. @param {ToDo} toDo */
+/**
+ * Returns the URL of the screen on which a to-do is done, or null if it is done in a form.
+ * @param {ToDo} toDo
+ */
 function screenUrl(toDo) {
   const { kind, remedy, branches, activity_id: plannedMeetingId, year } = toDo;
   if (kind === "report_activities") {

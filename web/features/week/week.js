@@ -81,7 +81,10 @@ export function toDoTitle(toDo) {
   return t(`week.${kind}`, { count, year: String(toDo.year) });
 }
 
-/** Names the deadline for offering a course, and a session that has room. @param {ToDo} toDo */
+/**
+ * Names the deadline for offering a course, and a session that has room.
+ * @param {ToDo} toDo
+ */
 function courseReason({ kind, day, seats: session }) {
   const deadline = day && t(day < today() ? "week.why.late" : "week.why.deadline", { day: dayText(day) });
   if (!session) return kind === "plan_course" ? `${deadline} ${t("week.why.no_seats")}` : deadline;
@@ -94,13 +97,19 @@ function courseReason({ kind, day, seats: session }) {
 const namesOf = (codes) =>
   [...codes.slice(0, MAX_NAMED_UNITS).map(unitName), ...(codes.length > MAX_NAMED_UNITS ? ["…"] : [])].join(", ");
 
-/** Says whose terms of office have expired: the unit's own board's since `day`, or those in `branches`. @param {ToDo} toDo */
+/**
+ * Says whose terms of office have expired: the unit's own board's since `day`, or those in `branches`.
+ * @param {ToDo} toDo
+ */
 function expiredTermsReason({ day, count = 0, branches = [] }) {
   if (day) return t("week.why.expired", { count, day: dayText(day) });
   return t("week.why.expired_below", { units: namesOf(branches) });
 }
 
-/** Says how far behind the goal is. `count` is how many are needed each week to reach it. @param {ToDo} toDo */
+/**
+ * Says how far behind the goal is. `count` is how many are needed each week to reach it.
+ * @param {ToDo} toDo
+ */
 function goalBehindReason({ goal, count = 0 }) {
   if (!goal) return "";
   const value = formatNumber(goal.value);
@@ -141,7 +150,10 @@ export const toDoRow = (toDo) => ({
   description: reasonOf(toDo),
 });
 
-/** Says that a service did not answer, so that a short list does not look like a finished week. @param {string[]} missing */
+/**
+ * Says that a service did not answer, so that a short list does not look like a finished week.
+ * @param {string[]} missing
+ */
 export const renderMissingNotice = (missing) =>
   missing.length ? html`<p class="ds-alert" data-color="warning" role="status">${t("week.missing")}</p>` : nothing;
 

@@ -75,7 +75,10 @@ function renderProgress(all) {
   return html`<p>${t("plan.progress", { done, count: all.length })}</p>${bar(done / all.length)}`;
 }
 
-/** Starts to load this year's commitments, and returns the function that sums them up. @param {string} unit */
+/**
+ * Starts to load this year's commitments, and returns the function that sums them up.
+ * @param {string} unit
+ */
 export function createCommitmentsCard(unit) {
   const own = createResource(async () => (programme.has_commitments ? fetchOwn(unit, thisYear()) : []));
   const actions = button(t("plan.see_commitments"), buildUrl("/roles/commitments"));

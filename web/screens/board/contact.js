@@ -24,7 +24,10 @@ function edit(code, own) {
   });
 }
 
-/** Starts to load the address, and returns the function that renders its card. @param {string} code */
+/**
+ * Starts to load the address, and returns the function that renders its card.
+ * @param {string} code
+ */
 export function createContactCard(code) {
   const contact = createResource(() => fetchContactAddress(code));
   return () => {

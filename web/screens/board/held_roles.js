@@ -76,7 +76,10 @@ export async function addHolder(role, unit, purpose) {
   });
 }
 
-/** What else ending the role leads to, if anything. @param {{role: string, task_id?: string | null}} heldRole */
+/**
+ * What else ending the role leads to, if anything.
+ * @param {{role: string, task_id?: string | null}} heldRole
+ */
 function sideEffectOfEnding({ role, task_id }) {
   if (task_id) return t("tasks.end_reopens");
   return role === "mentor" ? t("mentors.end_keeps") : "";

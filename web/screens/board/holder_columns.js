@@ -16,7 +16,10 @@ import { endRole, inviteAgain } from "./changes.js";
 import { renderEndMenu } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Resource<Map<string, Access["Holder"]>>} SignIns How each holder can sign in, by the id of their role. */
+/**
+ * How each holder can sign in, by the id of their role.
+ * @typedef {Resource<Map<string, Access["Holder"]>>} SignIns
+ */
 
 const COLOURS = /** @type {const} */ ({
   invited: "info",
@@ -58,7 +61,10 @@ function renderNameCell(seat, session, signIns) {
       ${renderTermLine(holder.mandate_until)} ${renderAccessLine(seat, signIns)}`;
 }
 
-/** Says why a holder cannot sign in as an officer. Most have a passkey, and need no label. @type {(seat: Seat, signIns: SignIns) => Content} */
+/**
+ * Says why a holder cannot sign in as an officer. Most have a passkey, and need no label.
+ * @type {(seat: Seat, signIns: SignIns) => Content}
+ */
 function renderAccessLine(seat, signIns) {
   if (!givesRights(seat)) return html`<small class="detail">${t("roles.no_rights")}</small>`;
   const { state, invited_until } = signInOf(seat, signIns) ?? {};

@@ -33,7 +33,8 @@ import { isTextKey, t } from "./texts/index.js";
 await loadStyles(new URL("roles.css", import.meta.url));
 
 /**
- * @typedef {object} Row A seat, and what the meeting decided about it.
+ * A seat, and what the meeting decided about it.
+ * @typedef {object} Row
  * @property {number} key Ends the names of the row's fields, as in `decision-3`.
  * @property {string} role
  * @property {string | null} title An elected office's title, such as "Auditor". The programme's roles have none.
@@ -56,13 +57,19 @@ const titleOf = ({ role, title }) => title ?? roleTitle(role);
 const roleWords = ({ role, title }) => ({ role: title ?? roleInSentence(role) });
 /** @param {Row} row */
 const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
-/** The id of the member who has the seat after the meeting, if any. @param {Row} row */
+/**
+ * The id of the member who has the seat after the meeting, if any.
+ * @param {Row} row
+ */
 function electedId({ decision, holder, successor }) {
   if (decision === "same") return holder?.member_id;
   return decision === "new" ? successor?.id : undefined;
 }
 
-/** Whether the successor has no e-mail address that can take an invitation. @param {Row} row */
+/**
+ * Whether the successor has no e-mail address that can take an invitation.
+ * @param {Row} row
+ */
 function lacksAddress({ successor }) {
   const address = successor?.address?.value;
   return Boolean(address && (!address.email || address.is_shared || address.has_bounced));
@@ -92,7 +99,10 @@ const rowOf = ({ role, holder }, key) => ({
   decision: holder ? "same" : "vacant",
 });
 
-/** Returns the last day of this month next year, unless the holder's term runs on. @param {Row} row */
+/**
+ * Returns the last day of this month next year, unless the holder's term runs on.
+ * @param {Row} row
+ */
 function suggestedEnd({ decision, holder }) {
   const present = decision === "same" ? holder?.mandate_until : null;
   if (present && present > addDays(today(), RUNNING_TERM_DAYS)) return present;
@@ -100,7 +110,10 @@ function suggestedEnd({ decision, holder }) {
   return lastDayOfMonth(thisYear() + 1, thisMonth);
 }
 
-/** For example, 2028 and 2 give "2028-02-29". @type {(year: number, month: number) => string} */
+/**
+ * For example, 2028 and 2 give "2028-02-29".
+ * @type {(year: number, month: number) => string}
+ */
 function lastDayOfMonth(year, month) {
   // `Date.UTC` counts months from 0, so it takes `month` for the following month.
   const firstOfNextMonth = new Date(Date.UTC(year, month, 1)).toISOString().slice(0, 10);
@@ -151,14 +164,20 @@ function renderSeatView(fields, row, unit) {
   </li>`;
 }
 
-/** @typedef {Pick<Row, "role" | "sphere"> & {value: string, label: string}} SeatChoice An option in the menu of seats to add. */
+/**
+ * An option in the menu of seats to add.
+ * @typedef {Pick<Row, "role" | "sphere"> & {value: string, label: string}} SeatChoice
+ */
 
 /** @type {(sphere: "party" | "off_board") => SeatChoice} */
 const officeChoice = (sphere) => ({ value: sphere, label: t(`board.title.${sphere}`), role: "elected_office", sphere });
 /** @type {(role: string) => SeatChoice} */
 const roleChoice = (role) => ({ value: `role:${role}`, label: roleTitle(role), role, sphere: null });
 
-/** Adds a row for a further holder of a role, or for an elected office such as auditor. @param {Row[]} rows */
+/**
+ * Adds a row for a further holder of a role, or for an elected office such as auditor.
+ * @param {Row[]} rows
+ */
 async function addSeat(rows) {
   const officeOnBoard = officeChoice("party");
   const choices = [officeOnBoard, officeChoice("off_board"), ...ROLES.map(roleChoice)];
@@ -185,12 +204,21 @@ async function addSeat(rows) {
   if (isAdded) markFormDirty();
 }
 
-/** Returns the holders of the seats that were not vacant before the meeting. @param {Row[]} rows */
+/**
+ * Returns the holders of the seats that were not vacant before the meeting.
+ * @param {Row[]} rows
+ */
 const holdersOf = (rows) => rows.map((row) => row.holder).filter((holder) => holder !== undefined);
-/** Returns the names of the successors who have been chosen so far. @param {Row[]} rows */
+/**
+ * Returns the names of the successors who have been chosen so far.
+ * @param {Row[]} rows
+ */
 const successorNames = (rows) => rows.map((row) => row.successor?.name).filter((name) => name !== undefined);
 
-/** Says what saving will do. @type {(rows: Row[], electedOn: string) => Content} */
+/**
+ * Says what saving will do.
+ * @type {(rows: Row[], electedOn: string) => Content}
+ */
 function renderSummary(rows, electedOn) {
   /** @param {string} decision */
   const count = (decision) => rows.filter((row) => row.decision === decision).length;
@@ -210,7 +238,10 @@ function renderSummary(rows, electedOn) {
     ${leaving.length ? html`<p>${t("board.lose_access", listed(leaving))}</p>` : nothing}</div>`;
 }
 
-/** Whether the user leads the unit now, and none of its present leaders will do so afterwards. @param {Row[]} rows */
+/**
+ * Whether the user leads the unit now, and none of its present leaders will do so afterwards.
+ * @param {Row[]} rows
+ */
 function handsOverLeadership(rows) {
   const leaderRows = rows.filter(({ role }) => responsibilitiesOf(role).includes("leadership"));
   const idsBefore = holdersOf(leaderRows).map((holder) => holder.member_id);
@@ -237,7 +268,10 @@ function checkBoard(rows, electedOn) {
   if (errors.length) throw new ValidationError(Object.fromEntries(errors));
 }
 
-/** Returns the API's refusal of a seat as an error at that row's field. @type {(error: unknown, sent: Row[]) => unknown} */
+/**
+ * Returns the API's refusal of a seat as an error at that row's field.
+ * @type {(error: unknown, sent: Row[]) => unknown}
+ */
 function atField(error, sent) {
   if (!(error instanceof ApiError)) return error;
   // The API names the field as in `seats.2.mandate_until`.
@@ -250,7 +284,10 @@ function atField(error, sent) {
   return new ValidationError({ [formField]: describeRefusal(error, apiField) });
 }
 
-/** Returns the error code's own text, or else a text for the refused field. @type {(error: ApiError, apiField?: string) => string} */
+/**
+ * Returns the error code's own text, or else a text for the refused field.
+ * @type {(error: ApiError, apiField?: string) => string}
+ */
 function describeRefusal(error, apiField) {
   const textKey = `refusal.${error.code}`;
   const isSpecificCode = error.code !== "invalid";

@@ -103,7 +103,10 @@ function renderHolderFacts({ holders }) {
     ${shares.some(([, share]) => share === null) ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
 }
 
-/** The two lists have the name in different fields, and only a ListedRole has `started_on`. @param {Mandate} mandate */
+/**
+ * The two lists have the name in different fields, and only a ListedRole has `started_on`.
+ * @param {Mandate} mandate
+ */
 const mandateHolderName = (mandate) => ("started_on" in mandate ? mandate.contact?.name : mandate.name);
 
 /** @type {(unit: NamedUnit, canEnd: boolean) => Column<Mandate>[]} */
@@ -155,7 +158,10 @@ function createCandidatesView(unit, competence, summary, canChange) {
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
     [...dataColumns, contact, ...buttonColumns],
   );
-  /** A null `word` means all competences. @type {(word: string | null, label: string, count: number) => unknown} */
+  /**
+   * A null `word` means all competences.
+   * @type {(word: string | null, label: string, count: number) => unknown}
+   */
   const renderLink = (word, label, count) =>
     word === competence
       ? html`<b aria-current="true">${label} (${count})</b>`

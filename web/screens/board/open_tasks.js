@@ -116,7 +116,10 @@ async function fetchSuggestions({ unit, member_ids }) {
     }));
 }
 
-/** Lets the officer choose a member for a task. Until they type, the picker lists suggestions. @param {Task} task */
+/**
+ * Lets the officer choose a member for a task. Until they type, the picker lists suggestions.
+ * @param {Task} task
+ */
 export async function chooseHolder(task) {
   /** @type {(text: string) => Promise<Hit[] | null>} */
   const search = async (text) => {

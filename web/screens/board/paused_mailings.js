@@ -39,7 +39,10 @@ function rowOf(mailing) {
   };
 }
 
-/** Loads the paused mailings, and returns the function that renders them, if there are any. @param {string} unit */
+/**
+ * Loads the paused mailings, and returns the function that renders them, if there are any.
+ * @param {string} unit
+ */
 export function createPausedMailingsCard(unit) {
   const paused = createResource(() => getAll("/mail/messages", { query: { unit, paused: true } }));
   return () => {

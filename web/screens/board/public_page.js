@@ -29,7 +29,10 @@ function renderMembersCard(code, { shows_members, members }) {
   );
 }
 
-/** Starts to load the unit's picture and choices, and returns the function that renders their cards. @param {{code: string, kind: string}} unit */
+/**
+ * Starts to load the unit's picture and choices, and returns the function that renders their cards.
+ * @param {{code: string, kind: string}} unit
+ */
 export function createPublicPageCards({ code, kind }) {
   const path = { code };
   const uploaded = createResource(() => get("/membership/units/{code}/picture", { path }));

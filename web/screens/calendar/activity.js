@@ -56,14 +56,20 @@ export default function activityPage({ path, session }) {
   };
 }
 
-/** Leads to the list of the activity's stage, or to the calendar's first view if it is upcoming. @param {Activity | undefined} activity */
+/**
+ * Leads to the list of the activity's stage, or to the calendar's first view if it is upcoming.
+ * @param {Activity | undefined} activity
+ */
 function backLink(activity) {
   const stage = activity ? activityStage(activity) : "upcoming";
   const list = stage === "upcoming" ? null : stage;
   return { label: t("activities.title"), href: buildUrl("/activities", { list }) };
 }
 
-/** A meeting at which the members vote needs a voting roll. @param {Activity} activity */
+/**
+ * A meeting at which the members vote needs a voting roll.
+ * @param {Activity} activity
+ */
 function renderRollButton({ kind, unit, starts_at, board_only }) {
   if (!hasRule(kind, "decides") || board_only || !holdsScope("membership:roll")) return nothing;
   return button(t("roll.title"), buildUrl("/members/voting-roll", { unit, day: dayOf(starts_at) }));

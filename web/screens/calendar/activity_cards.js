@@ -69,7 +69,10 @@ export function loadRelated(id, canInvite) {
   return { material, people, contact, leader, invitations, dates };
 }
 
-/** The status, with "planned" divided into "upcoming" and, once the activity is over, "unreported". @param {Activity} activity */
+/**
+ * The status, with "planned" divided into "upcoming" and, once the activity is over, "unreported".
+ * @param {Activity} activity
+ */
 export function activityStage({ status, ends_at }) {
   if (status !== "planned") return status;
   return Date.parse(ends_at) > Date.now() ? "upcoming" : "unreported";

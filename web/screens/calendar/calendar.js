@@ -12,7 +12,10 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { copyableLink } from "../../ui/share.js";
 import { t } from "./texts/index.js";
 
-/** The service shows an address only once. @type {Map<string, string>} */
+/**
+ * The service shows an address only once.
+ * @type {Map<string, string>}
+ */
 const addresses = new Map();
 
 /** @param {string} id */

@@ -25,7 +25,10 @@ const explain = ({ code, errors }) => {
   return errors.leader_id ? t("hosting.moved") : undefined;
 };
 
-/** Spells a link as the browser follows it, so that look-alike letters cannot disguise its site. @param {string} link */
+/**
+ * Spells a link as the browser follows it, so that look-alike letters cannot disguise its site.
+ * @param {string} link
+ */
 const undisguised = (link) => Object.assign(document.createElement("a"), { href: link }).href;
 
 /** @type {(offer: Offer, answer: "accepted" | "declined") => Promise<unknown>} */
@@ -35,7 +38,10 @@ const send = ({ id, digest }, answer) =>
     return { successMessage: t(`hosting.answered.${answer}`) };
   }, explain);
 
-/** The name is read only here, because each reading is logged. @param {Offer} offer */
+/**
+ * The name is read only here, because each reading is logged.
+ * @param {Offer} offer
+ */
 function openOffer(offer) {
   const request = { body: { members: [offer.member_id] }, purpose: storedText("purpose.leader") };
   const names = createStaticResource(() => post("/membership/names/search", request));

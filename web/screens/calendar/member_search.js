@@ -10,7 +10,10 @@ const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 8;
 
 export class MemberSearch {
-  /** The latest search's hits or error, or neither while there is no search. @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}} */
+  /**
+   * The latest search's hits or error, or neither while there is no search.
+   * @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}}
+   */
   #result = {};
   #timer = 0;
 
@@ -31,7 +34,10 @@ export class MemberSearch {
     rerender();
   }
 
-  /** Hands over the member, and empties the box for the next one. @param {{id: string, name: string}} member */
+  /**
+   * Hands over the member, and empties the box for the next one.
+   * @param {{id: string, name: string}} member
+   */
   #choose(member) {
     this.onChoose(member);
     this.#result = {};

@@ -30,7 +30,10 @@ const ARROW_DAYS = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 export const wideScreen = matchMedia("(min-width: 64rem)");
 wideScreen.addEventListener("change", rerender);
 
-/** Returns the weeks that cover a month such as `2027-03`, each with its days from Monday. @param {string} month */
+/**
+ * Returns the weeks that cover a month such as `2027-03`, each with its days from Monday.
+ * @param {string} month
+ */
 function weeksOf(month) {
   const first = `${month}-01`;
   const weeks = [];
@@ -96,7 +99,10 @@ const renderLegend = (entries) =>
 /** @param {Entry} entry */
 const renderTitleLink = ({ href, title }) => html`<a href=${href}>${title}</a>`;
 
-/** The next things that happen, whichever month is shown. A series gets one card. @param {Entry[]} entries */
+/**
+ * The next things that happen, whichever month is shown. A series gets one card.
+ * @param {Entry[]} entries
+ */
 function renderNextCards(entries) {
   const coming = entries.filter(({ isOver }) => !isOver);
   const firsts = coming.filter((entry) => coming.find(({ series }) => series === entry.series) === entry);

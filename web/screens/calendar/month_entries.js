@@ -97,7 +97,10 @@ function fromSession(session) {
   };
 }
 
-/** A self-paced course has one session with the course's own id, and belongs to no day. @param {Training["SessionResponse"]} session */
+/**
+ * A self-paced course has one session with the course's own id, and belongs to no day.
+ * @param {Training["SessionResponse"]} session
+ */
 const isSelfPaced = (session) => session.id === session.course_id;
 
 /**
@@ -122,5 +125,8 @@ export function loadEntries({ session, unit }, { first, last, own }) {
   ];
 }
 
-/** Returns the entries that have arrived, earliest first. @param {ReturnType<typeof loadEntries>} sources */
+/**
+ * Returns the entries that have arrived, earliest first.
+ * @param {ReturnType<typeof loadEntries>} sources
+ */
 export const entriesOf = (sources) => sources.flatMap(({ value }) => value ?? []).sort((a, b) => a.start - b.start);

@@ -18,7 +18,10 @@ export const idsOf = (people) => ({
   prospect_ids: people.filter((person) => !person.isMember).map((person) => person.id),
 });
 
-/** Returns the names that the user may see, by id. @param {Person[]} people */
+/**
+ * Returns the names that the user may see, by id.
+ * @param {Person[]} people
+ */
 async function fetchNames(people) {
   /** @type {Map<string, string>} */
   const names = new Map();
@@ -46,7 +49,10 @@ async function withNames(people) {
   }));
 }
 
-/** Returns who has signed up, in their order, and then the others who came. @param {string} activity_id */
+/**
+ * Returns who has signed up, in their order, and then the others who came.
+ * @param {string} activity_id
+ */
 export async function fetchActivityParticipants(activity_id) {
   const [{ member_ids, prospect_ids }, signups] = await Promise.all([
     get("/campaign/activities/{activity_id}/attendance", { path: { activity_id } }),
@@ -64,14 +70,20 @@ export async function fetchActivityParticipants(activity_id) {
   return withNames([...people.values()]);
 }
 
-/** Returns the members who usually come, by name. @param {string} activity_id */
+/**
+ * Returns the members who usually come, by name.
+ * @param {string} activity_id
+ */
 export async function fetchRegulars(activity_id) {
   const { members } = await get("/campaign/activities/{activity_id}/regulars", { path: { activity_id } });
   const names = await fetchNames(members.map((id) => ({ id, isMember: true })));
   return [...names].map(([id, name]) => ({ id, name })).sort((a, b) => compareTexts(a.name, b.name));
 }
 
-/** Finds current members by name. Returns null for too few letters. @param {string} name */
+/**
+ * Finds current members by name. Returns null for too few letters.
+ * @param {string} name
+ */
 export async function findMembers(name) {
   if (name.length < 2) return null;
   const { items } = await post("/membership/member-list/search", { body: { name }, purpose: PURPOSE });

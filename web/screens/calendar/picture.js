@@ -22,7 +22,10 @@ function showPicture({ id, series_id, picture, status }) {
   );
 }
 
-/** Starts to load the picture, and returns the function that renders its card. @param {string} activity_id */
+/**
+ * Starts to load the picture, and returns the function that renders its card.
+ * @param {string} activity_id
+ */
 export function createActivityPictureView(activity_id) {
   const path = { activity_id };
   const shown = createResource(async () => {

@@ -20,7 +20,10 @@ import { t } from "./texts/index.js";
 const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancelled"]);
 
 /** @typedef {(typeof STAGES)[number]} Stage */
-/** @typedef {{stage: Stage, year: number | null, own: boolean}} Filter `own` leaves out the units below, and a null year means all. */
+/**
+ * `own` leaves out the units below, and a null year means all.
+ * @typedef {{stage: Stage, year: number | null, own: boolean}} Filter
+ */
 /** @typedef {Campaign["StageCounts"][]} CountsByYear */
 
 /**

@@ -9,7 +9,10 @@ export const fetchCallCounts = (unit) => get("/membership/call-list/counts", { q
 /** @param {Unit} unit */
 export const isAboveBranches = ({ kind }) => kind === "party" || kind === "district";
 
-/** The list that opens first. Above the branches, it leaves out the calls that others make. @param {Unit} unit */
+/**
+ * The list that opens first. Above the branches, it leaves out the calls that others make.
+ * @param {Unit} unit
+ */
 export const firstList = (unit) => (isAboveBranches(unit) ? "own" : "all");
 
 /** @param {Unit} unit */

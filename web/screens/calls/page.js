@@ -23,7 +23,10 @@ import { t } from "./texts/index.js";
 
 const PAGE_ROWS = 50;
 const { welcome_call, digital_introduction, member_education } = programme.obligations;
-/** A programme has the lists "newcomers" and "offers" only if it promises the call or the courses. @param {string} list */
+/**
+ * A programme has the lists "newcomers" and "offers" only if it promises the call or the courses.
+ * @param {string} list
+ */
 function isInProgramme(list) {
   if (list === "newcomers") return Boolean(welcome_call);
   if (list === "offers") return Boolean(digital_introduction || member_education);
@@ -41,7 +44,10 @@ const LISTS = /** @type {const} */ ([
 ]).filter(isInProgramme);
 /** @typedef {typeof LISTS[number]} List */
 
-/** The columns of the lists in which nobody is due for a call. @type {Partial<Record<List, Column<Person>[]>>} */
+/**
+ * The columns of the lists in which nobody is due for a call.
+ * @type {Partial<Record<List, Column<Person>[]>>}
+ */
 const FOLLOW_UP_COLUMNS = {
   leaving: [COLUMNS.fee, COLUMNS.latest],
   done: [COLUMNS.status, COLUMNS.task, COLUMNS.latest],

@@ -103,7 +103,10 @@ function renderRoundCard(area) {
  */
 function renderDoorsCard(area, toKnock) {
   const { entrances, door_count, mode, polygon } = area;
-  /** Counts an entrance's doors that are left. A door's id begins with its entrance's number. @param {number} index */
+  /**
+   * Counts an entrance's doors that are left. A door's id begins with its entrance's number.
+   * @param {number} index
+   */
   const left = (index) => toKnock?.doors.filter(({ door }) => door.startsWith(`${index + 1}.`)).length ?? 0;
   const addresses = entrances.map((entrance, index) => ({
     title: entrance.label,

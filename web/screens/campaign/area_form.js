@@ -37,7 +37,10 @@ export function openAreaForm(unit, area) {
 
 class Draft {
   newAreaId = newId();
-  /** The map, while it is shown. @type {typeof import("./map.js") | null} */
+  /**
+   * The map, while it is shown.
+   * @type {typeof import("./map.js") | null}
+   */
   map = null;
   hasMapFailed = false;
 

@@ -32,7 +32,10 @@ export class BorderMap {
       </svg></div>`;
   }
 
-  /** The map grows within a frame that scrolls, and keeps its centre. @param {number} factor */
+  /**
+   * The map grows within a frame that scrolls, and keeps its centre.
+   * @param {number} factor
+   */
   #zoomBy(factor) {
     const frame = document.querySelector(".border-map");
     if (!frame || this.#zoom * factor < 1 || this.#zoom * factor > MAX_ZOOM) return;

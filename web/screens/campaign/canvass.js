@@ -21,7 +21,10 @@ import { phoneName } from "./phone_name.js";
 import { formatNear, renderAreaLink, takeBack } from "./status.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals The numbers of areas, once they are loaded. */
+/**
+ * The numbers of areas, once they are loaded.
+ * @typedef {Campaign["UnitProgressResponse"] | undefined} Totals
+ */
 
 const USUAL_END = "21:00";
 const TWO_HOURS_MS = 2 * 3600_000;
@@ -44,7 +47,10 @@ async function fetchCanvass(unit) {
   return { links, phones, areas };
 }
 
-/** The next instant at which the local clocks show this time. @param {string} time */
+/**
+ * The next instant at which the local clocks show this time.
+ * @param {string} time
+ */
 function nextInstant(time) {
   const tonight = instantOf(today(), time);
   return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);
@@ -76,7 +82,11 @@ const renderNoFreeAreaWarning = (totals) =>
   totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
 
 export class Canvass {
-  /** The link that this page created. No service can show its token again, so after a reload the officer makes a new code. @type {Access["CanvassLinkResponse"] | null} */
+  /**
+   * The link that this page created. No service can show its token again, so after a reload the officer makes a new
+   * code.
+   * @type {Access["CanvassLinkResponse"] | null}
+   */
   #created = null;
 
   /** @param {Unit} unit */

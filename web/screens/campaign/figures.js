@@ -16,6 +16,9 @@ export const renderFigures = ({ door_count, doors_left, doors, conversations }) 
   </dl>
   ${door_count ? bar(1 - (doors_left ?? 0) / door_count) : nothing}`;
 
-/** Large numbers with their labels. @param {[string, number][]} pairs */
+/**
+ * Large numbers with their labels.
+ * @param {[string, number][]} pairs
+ */
 export const renderNumbers = (pairs) => html`<dl class="door-figures wrapping">
   ${pairs.map(([label, value]) => html`<div><dt>${label}</dt><dd><b>${formatNumber(value)}</b></dd></div>`)}</dl>`;

@@ -7,7 +7,10 @@ import { t } from "./texts/index.js";
 const MAX_FLOORS = 50;
 export const MAX_DOORS = 50;
 
-/** 0 if they are unknown. @param {Entrance} entrance */
+/**
+ * 0 if they are unknown.
+ * @param {Entrance} entrance
+ */
 export const countDoors = ({ floors, doors, doors_by_floor }) =>
   doors_by_floor?.reduce((sum, count) => sum + count) ?? (floors ?? 0) * (doors ?? 0);
 

@@ -41,7 +41,10 @@ const element = Object.assign(document.createElement("div"), { className: "map" 
 element.setAttribute("role", "application");
 element.setAttribute("aria-label", t("doors.map"));
 
-/** The other areas' borders, by id. @type {Map<string, L.Polygon>} */
+/**
+ * The other areas' borders, by id.
+ * @type {Map<string, L.Polygon>}
+ */
 const neighbours = new Map();
 /** @type {{border: L.Polygon | null, corners: number, hasTiles: boolean}} */
 const state = { border: null, corners: 0, hasTiles: true };
@@ -167,7 +170,10 @@ export function finishAndReadBorder() {
   return geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null;
 }
 
-/** Outlines the area and the one that it crosses, until the border changes. @param {Area} area */
+/**
+ * Outlines the area and the one that it crosses, until the border changes.
+ * @param {Area} area
+ */
 export function showCrossing(area) {
   hideCrossing();
   addNeighbour(area);

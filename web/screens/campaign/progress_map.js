@@ -31,7 +31,10 @@ const STAGES = /** @type {const} */ (["done", "half", "begun", "waiting", "none"
 const MAX_AREAS = 500;
 const SUGGESTIONS = 3;
 
-/** Returns the share of the doors that are knocked, or null unless all doors are counted. @param {Area[]} areas */
+/**
+ * Returns the share of the doors that are knocked, or null unless all doors are counted.
+ * @param {Area[]} areas
+ */
 function knockedShare(areas) {
   if (!areas.length || areas.some(({ door_count }) => !door_count)) return null;
   const sum = (/** @type {"door_count" | "doors_left"} */ name) =>
@@ -39,7 +42,10 @@ function knockedShare(areas) {
   return 1 - sum("doors_left") / sum("door_count");
 }
 
-/** An area whose doors are not counted has only its status to go by. @param {Area} area */
+/**
+ * An area whose doors are not counted has only its status to go by.
+ * @param {Area} area
+ */
 const isDone = (area) => (area.door_count ? !area.doors_left : area.status === "done");
 
 /** @param {Area} area */
@@ -60,7 +66,10 @@ function describe(region) {
   return share ? `${stage} (${formatPercent(share)})` : stage;
 }
 
-/** An area without a border is not on the map. @type {(area: Area) => Region[]} */
+/**
+ * An area without a border is not on the map.
+ * @type {(area: Area) => Region[]}
+ */
 function regionsOfArea(area) {
   const open = () => location.assign(buildUrl(`/doors/areas/${area.id}`));
   const { id: key, name, polygon } = area;
@@ -80,7 +89,10 @@ function regionOfDistrict(unit, district, all) {
   return { key: code, name, borders, areas, potential: potential ?? null, open };
 }
 
-/** Above the branches, a map of very many areas would show only specks. @param {Unit} unit */
+/**
+ * Above the branches, a map of very many areas would show only specks.
+ * @param {Unit} unit
+ */
 async function fetchAreas({ code: unit, kind }) {
   const isAbove = kind === "party" || kind === "district";
   if (isAbove && (await get("/campaign/areas/progress", { query: { unit } })).areas > MAX_AREAS) return [];
@@ -141,7 +153,10 @@ function createMapCard() {
   };
 }
 
-/** The legend has no counts, since the map mixes districts with the areas inside them. @param {Region[]} regions */
+/**
+ * The legend has no counts, since the map mixes districts with the areas inside them.
+ * @param {Region[]} regions
+ */
 function renderLegend(regions) {
   const used = STAGES.filter((stage) => regions.some((region) => stageOf(region) === stage));
   const entries = used.map((stage) => html`<li><i data-level=${stage}></i>${t(`doors.level.${stage}`)}</li>`);

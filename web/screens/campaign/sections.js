@@ -16,7 +16,10 @@ await loadStyles(new URL("doors.css", import.meta.url));
  */
 export const renderSectionPage = (buttons, content) => page({ title: t("place.campaign"), ...buttons }, content);
 
-/** The way back to a tab. @param {"doors" | "results" | "workplaces"} name */
+/**
+ * The way back to a tab.
+ * @param {"doors" | "results" | "workplaces"} name
+ */
 export const backTo = (name) =>
   name === "doors"
     ? { label: t("tab.doors"), href: buildUrl("/doors") }

@@ -11,7 +11,10 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["AreaResponse"]} Area */
 
-/** The time, with its day unless that is today. @param {string} when */
+/**
+ * The time, with its day unless that is today.
+ * @param {string} when
+ */
 export function formatNear(when) {
   if (dayOf(when) === addDays(today(), 1)) return t("doors.tomorrow", { time: formatTime(when) });
   return dayOf(when) === today() ? formatTime(when) : formatInstant(when);

@@ -67,7 +67,10 @@ function renderTurnout({ memberCount, results }) {
     <p class="soft">${about}</p>${memberCount ? renderPeople(answerCount, memberCount, { showsRest: true }) : nothing}</div>`;
 }
 
-/** The unit that asks, and where the consultation stands. @param {Consultation} consultation */
+/**
+ * The unit that asks, and where the consultation stands.
+ * @param {Consultation} consultation
+ */
 function standing({ status, askerName, opens_at, closes_at }) {
   if (status === "planned") return `${askerName} · ${t("consultations.opens", { day: formatMoment(opens_at) })}`;
   if (status === "open") return `${askerName} · ${t("consultations.open_until", { day: formatMoment(closes_at) })}`;
@@ -75,7 +78,10 @@ function standing({ status, askerName, opens_at, closes_at }) {
   return `${askerName} · ${t(`consultations.status.${status}`)}`;
 }
 
-/** The result once it is final, which is shortly after the close. Until then, only what was asked. @param {Consultation} consultation */
+/**
+ * The result once it is final, which is shortly after the close. Until then, only what was asked.
+ * @param {Consultation} consultation
+ */
 function renderResultCards({ kind, status, options, statements, results }) {
   const { statement_result, counts, answers, is_final } = results;
   if (statement_result) return renderFullResult({ statements, statement_result });
@@ -110,7 +116,10 @@ export default function consultationScreen({ path: { id = "" }, query, session }
   setInterval(() => {
     if (!document.hidden && awaitsResult()) refetchAll();
   }, REFRESH_MS);
-  /** Created once, because `createDraftPage` starts to load proposals. @type {ReturnType<typeof createDraftPage> | undefined} */
+  /**
+   * Created once, because `createDraftPage` starts to load proposals.
+   * @type {ReturnType<typeof createDraftPage> | undefined}
+   */
   let drawDraft;
   const back = { label: t("consultations.title"), href: buildUrl("/consultations") };
 

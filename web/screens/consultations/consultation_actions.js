@@ -86,10 +86,16 @@ const writeBoardAnswer = ({ id, question }) =>
     },
   });
 
-/** Offers to remove the question, a statement or the board's answer. @param {Consultation} consultation */
+/**
+ * Offers to remove the question, a statement or the board's answer.
+ * @param {Consultation} consultation
+ */
 export function renderTakedownButtonFor({ id, isWithinReach, statements, board_answer }) {
   if (!isWithinReach) return false;
-  /** Each text's id and label. @type {[string, string][]} */
+  /**
+   * Each text's id and label.
+   * @type {[string, string][]}
+   */
   const parts = [["question", t("takedown.question")]];
   for (const statement of statements) parts.push([statement.id, statement.text]);
   if (board_answer) parts.push(["board_answer", t("result.board_answer")]);

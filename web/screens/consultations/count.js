@@ -1,7 +1,10 @@
 /** @import { Unit } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 
-/** Returns the results that wait for the answer of the unit's board. @param {Unit} unit */
+/**
+ * Returns the results that wait for the answer of the unit's board.
+ * @param {Unit} unit
+ */
 export const fetchUnanswered = (unit) =>
   getAll("/campaign/consultations", { query: { unit: unit.code, unanswered: true } });
 

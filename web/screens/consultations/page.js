@@ -21,7 +21,10 @@ import { t } from "./texts/index.js";
 /** @param {Consultation} consultation */
 const renderLink = ({ id, question }) => html`<a href=${buildUrl(`/consultations/${id}`)}>${question}</a>`;
 
-/** The questions of the units below are a list of their own. @param {boolean} isLocal */
+/**
+ * The questions of the units below are a list of their own.
+ * @param {boolean} isLocal
+ */
 const renderChooseList = (isLocal) =>
   html`<div class="toolbar">${listMenu(t("shell.list"), [
     { label: t("consultations.list.own"), href: buildUrl("/consultations"), isCurrent: !isLocal },

@@ -24,7 +24,10 @@ import { t } from "./texts/index.js";
 /** @typedef {{above: string, title: string, content: Content}} Slide */
 
 const STATEMENTS_SHOWN = 3;
-/** A presenter's remote control sends the page keys. @type {Record<string, number>} */
+/**
+ * A presenter's remote control sends the page keys.
+ * @type {Record<string, number>}
+ */
 const STEPS = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
 
 /** @type {(id: string) => Promise<Results>} */
@@ -63,7 +66,10 @@ export default function presentation({ path: { id = "" }, query }) {
   const results = createResource(() => fetchResults(id));
   const close = button(t("action.close"), buildUrl(`/consultations/${id}`), { icon: "x", variant: "tertiary" });
   let wanted = Math.trunc(Number(query.get("slide"))) || 1;
-  /** Returns the number of the slide to show, which is `wanted` if there is such a slide. @param {Slide[]} slides */
+  /**
+   * Returns the number of the slide to show, which is `wanted` if there is such a slide.
+   * @param {Slide[]} slides
+   */
   const numberIn = (slides) => Math.max(1, Math.min(wanted, slides.length));
 
   /** @param {number} step */

@@ -12,10 +12,15 @@ const COLOURS = /** @type {const} */ ({
   withdrawn: "warning",
 });
 
-/** @param {{status: keyof typeof COLOURS}} consultation Or a wave. */
+/**
+ * @param {{status: keyof typeof COLOURS}} consultation Or a wave.
+ */
 export const renderConsultationStatusTag = ({ status }) => tag(t(`consultations.status.${status}`), COLOURS[status]);
 
-/** Says by when the board must answer, or that it is late. @param {{answer_due_on: string | null}} consultation */
+/**
+ * Says by when the board must answer, or that it is late.
+ * @param {{answer_due_on: string | null}} consultation
+ */
 export function renderDueTag({ answer_due_on: due }) {
   if (!due) return nothing;
   const day = formatDay(due);

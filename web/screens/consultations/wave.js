@@ -34,7 +34,11 @@ const QUESTIONS = /** @type {const} */ ([
   ["influence_national", "influence_national"],
 ]);
 
-/** Returns each question's result, which is undefined until it is counted. @param {string} id @param {Unit} unit */
+/**
+ * Returns each question's result, which is undefined until it is counted.
+ * @param {string} id
+ * @param {Unit} unit
+ */
 async function fetchResults(id, unit) {
   const { items } = await get("/metrics/panel-results", { query: { unit: unit.code } });
   return QUESTIONS.map(([question, measure]) => {

@@ -6,7 +6,8 @@ import { html } from "../../ui/html.js";
 import { t } from "./texts/index.js";
 
 /**
- * @typedef {{x: number, y: number}} Point A `y` that is NaN leaves a gap.
+ * A `y` that is NaN leaves a gap.
+ * @typedef {{x: number, y: number}} Point
  * @typedef {{label: string, look: keyof typeof LOOKS, points: Point[]}} Line
  * @typedef {object} Plot
  * @property {Line[]} lines The most important first.

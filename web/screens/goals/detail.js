@@ -45,10 +45,16 @@ const DETAILS_INTERVAL_MS = 10_000;
  * @property {typeof createResource} load
  */
 
-/** Unlike other offers, leader education counts everybody now in office, and also offers that came late. @param {Goal} goal */
+/**
+ * Unlike other offers, leader education counts everybody now in office, and also offers that came late.
+ * @param {Goal} goal
+ */
 const countsOfficers = (goal) => goal.counts === "obligations.leader_education";
 
-/** The facts below the result. A row whose value is null is left out. @param {Goal} goal */
+/**
+ * The facts below the result. A row whose value is null is left out.
+ * @param {Goal} goal
+ */
 function renderFigures(goal) {
   if (goal.yes_or_no) return nothing;
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
@@ -72,7 +78,10 @@ function renderFigures(goal) {
   ]);
 }
 
-/** An offer counts in the year in which it is due, which may leave the goal without a value. @param {Goal} goal */
+/**
+ * An offer counts in the year in which it is due, which may leave the goal without a value.
+ * @param {Goal} goal
+ */
 const renderNoneDueNote = (goal) =>
   isOffer(goal) && !goal.split.due && !countsOfficers(goal)
     ? html`<small class="soft">${t("goals.none_due")}</small>`
@@ -96,7 +105,10 @@ function renderPartsCard(goal) {
 const createChartOverTimeView = (subject) =>
   subject.goal.kind === "panel" ? createWavesView(subject) : createTrendView(subject);
 
-/** What the unit itself has still to do. @param {Subject} subject */
+/**
+ * What the unit itself has still to do.
+ * @param {Subject} subject
+ */
 function createOpenCommitmentsView({ goal, request, load }) {
   if (goal.counts !== "commitments") return () => nothing;
   const open = load(() => get("/metrics/commitments/open", { query: request.query }));
@@ -160,7 +172,10 @@ export function createGoalDetailView(context, scoreboard, goal) {
   };
 }
 
-/** A text such as "Branches that have a union leader" does not describe one branch's yes or no. @param {Goal} goal */
+/**
+ * A text such as "Branches that have a union leader" does not describe one branch's yes or no.
+ * @param {Goal} goal
+ */
 const renderMeaning = ({ key, yes_or_no }) =>
   meaningOf(key) && !yes_or_no ? html`<p class="soft">${meaningOf(key)}</p>` : nothing;
 

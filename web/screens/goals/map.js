@@ -33,7 +33,10 @@ async function fetchResults({ scoreboard, goal, request: { path, query } }) {
   }
 }
 
-/** The districts' results, for municipalities without members. @param {Subject} subject */
+/**
+ * The districts' results, for municipalities without members.
+ * @param {Subject} subject
+ */
 async function fetchDistricts({ scoreboard, goal, request: { path, query } }) {
   try {
     return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;

@@ -38,20 +38,32 @@ import { createGoalDetailView } from "./detail.js";
 import { rightsOf } from "./targets/rights.js";
 import { t } from "./texts/index.js";
 
-/** Names the kinds of units that a goal counts, such as "Districts and branches", or returns "". @param {Goal} goal */
+/**
+ * Names the kinds of units that a goal counts, such as "Districts and branches", or returns "".
+ * @param {Goal} goal
+ */
 function countedUnits({ key, counts }) {
   const levels = counts === "conference" ? ["district", "branch"] : (programme.goals[key]?.levels ?? []);
   const names = levels.map((level) => translate(programme.levels[level]?.other));
   return capitalise(new Intl.ListFormat(locale).format(names));
 }
 
-/** Whether chance can explain a panel result's distance from its baseline or target. @param {Goal} goal */
+/**
+ * Whether chance can explain a panel result's distance from its baseline or target.
+ * @param {Goal} goal
+ */
 const isWithinMargin = ({ status }) => status === "no_clear_change" || status === "too_close";
 
-/** Whether a line names its status. A "Yes" needs no "Met" beside it. @param {Goal} goal */
+/**
+ * Whether a line names its status. A "Yes" needs no "Met" beside it.
+ * @param {Goal} goal
+ */
 const hasTag = (goal) => isBehind(goal) || goal.status === "closed" || (goal.status === "met" && !goal.yes_or_no);
 
-/** What a user must know to understand a line's figure, or "". @type {(scoreboard: Scoreboard, goal: Goal) => string} */
+/**
+ * What a user must know to understand a line's figure, or "".
+ * @type {(scoreboard: Scoreboard, goal: Goal) => string}
+ */
 function lineNote(scoreboard, goal) {
   if (isWithinMargin(goal)) return t("goals.within_margin");
   // An offer that was due last year is still listed as late under Education, but counts only in that year.
@@ -69,7 +81,10 @@ function renderGoalLine(scoreboard, goal, note) {
     ${note ? html`<span class="second-line"><small>${note}</small> ${marks}</span>` : nothing}</li>`;
 }
 
-/** One chapter's lines. If all are within the margin of error, it says so once. @type {(scoreboard: Scoreboard, goals: Goal[]) => Content} */
+/**
+ * One chapter's lines. If all are within the margin of error, it says so once.
+ * @type {(scoreboard: Scoreboard, goals: Goal[]) => Content}
+ */
 function renderChapterLines(scoreboard, goals) {
   const hasCommonNote = goals.length > 1 && goals.every(isWithinMargin);
   const lines = goals.map((goal) => renderGoalLine(scoreboard, goal, hasCommonNote ? "" : lineNote(scoreboard, goal)));
@@ -94,7 +109,10 @@ function renderOtherGoals(scoreboard) {
   </div>`;
 }
 
-/** The figures without a target. Each opens to say what it counts. @param {Scoreboard} scoreboard */
+/**
+ * The figures without a target. Each opens to say what it counts.
+ * @param {Scoreboard} scoreboard
+ */
 function renderOtherFigures(scoreboard) {
   const figures = Object.entries(scoreboard.counters).flatMap(([key, value]) =>
     value && !scoreboard.goals.some((goal) => goal.key === key)
@@ -107,7 +125,10 @@ function renderOtherFigures(scoreboard) {
     <div class="other-figures">${figures}</div></details>`;
 }
 
-/** The ways to other units. @param {Scoreboard} scoreboard */
+/**
+ * The ways to other units.
+ * @param {Scoreboard} scoreboard
+ */
 function renderTrail({ above, name }) {
   const links = above.map(
     (unit) => html`<a href=${currentUrlWith({ unit: unit.unit })}>${unit.name}</a>${icon("chevron-right")}`,

@@ -11,7 +11,10 @@ import { Table } from "../../ui/table.js";
 import { createLineChart } from "./chart.js";
 import { t } from "./texts/index.js";
 
-/** Returns a point's day. It uses UTC, because a point lies at midnight in UTC, which is a day earlier further west. @param {number} x */
+/**
+ * Returns a point's day. It uses UTC, because a point lies at midnight in UTC, which is a day earlier further west.
+ * @param {number} x
+ */
 const dayAt = (x) => new Date(x).toISOString().slice(0, 10);
 
 /**

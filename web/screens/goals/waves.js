@@ -45,7 +45,10 @@ function plotOf(goal, shown) {
   };
 }
 
-/** A section of a goal's page. The page's own `load` loads again whenever the goal changes. @param {Subject} section */
+/**
+ * A section of a goal's page. The page's own `load` loads again whenever the goal changes.
+ * @param {Subject} section
+ */
 export function createWavesView({ scoreboard, goal, request: { path }, load }) {
   const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: scoreboard.unit } }));
   const renderChart = createLineChart(goalName(goal.key));

@@ -161,7 +161,10 @@ class Composer {
     );
   }
 
-  /** Counts the recipients afresh, and asks the officer. Throws ValidationError if there are none. @param {Selection} selection */
+  /**
+   * Counts the recipients afresh, and asks the officer. Throws ValidationError if there are none.
+   * @param {Selection} selection
+   */
   async #confirmSending(selection) {
     const audience = await this.#count();
     const count = audience.recipients;

@@ -98,7 +98,10 @@ function renderSummary(mailing, { letters, without_address: withoutPostalAddress
 export default function lettersPage({ path }) {
   const message_id = path.id?.toLowerCase() ?? "";
   const mailing = createResource(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
-  /** Undefined until the user has exported the letters. @type {Printout | undefined} */
+  /**
+   * Undefined until the user has exported the letters.
+   * @type {Printout | undefined}
+   */
   let printout;
   let side = "right";
   const fields = new Fields();
@@ -111,7 +114,10 @@ export default function lettersPage({ path }) {
       },
     });
 
-  /** Each export is reported to a chair, so only the button starts one, and never a reload. @param {Mailing} message */
+  /**
+   * Each export is reported to a chair, so only the button starts one, and never a reload.
+   * @param {Mailing} message
+   */
   const exportLetters = ({ text, unit }) =>
     runMutation(
       async () => {

@@ -64,7 +64,10 @@ const renderSchedule = (
 ) => html`<p>${t("mailings.scheduled_about", { when: formatInstant(startOf(mailing)) })}</p>
   <div>${button(t("mailings.cancel"), () => cancel(mailing), { isDestructive: true })}</div>`;
 
-/** The formatted text is cached, because the page is redrawn often. @type {ReturnType<typeof createResource<HTMLDivElement>> | undefined} */
+/**
+ * The formatted text is cached, because the page is redrawn often.
+ * @type {ReturnType<typeof createResource<HTMLDivElement>> | undefined}
+ */
 let formatted;
 
 /** @param {string} text */

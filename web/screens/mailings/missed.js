@@ -32,7 +32,10 @@ const COLUMNS = [
   },
 ];
 
-/** The recipients of a consultation or a panel survey are secret, so they are not listed. @param {Mailing} mailing */
+/**
+ * The recipients of a consultation or a panel survey are secret, so they are not listed.
+ * @param {Mailing} mailing
+ */
 const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
 
 /**

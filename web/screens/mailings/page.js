@@ -21,7 +21,10 @@ import {
 } from "./results.js";
 import { t } from "./texts/index.js";
 
-/** Names the kind and the sender, unless it is a mailing of the screen's unit. @type {(mailing: Mailing, unit: string) => unknown} */
+/**
+ * Names the kind and the sender, unless it is a mailing of the screen's unit.
+ * @type {(mailing: Mailing, unit: string) => unknown}
+ */
 function renderNameCell(mailing, unit) {
   const kind = mailing.subject && mailing.kind !== "mailing" && t(`mail.kind.${mailing.kind}`);
   const about = [kind, mailing.unit !== unit && mailing.unit_name].filter(Boolean).join(" · ");

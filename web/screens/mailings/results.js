@@ -22,7 +22,10 @@ export const mailingTitle = ({ subject, kind }) => subject ?? t(`mail.kind.${kin
 export const countOf = (mailing, state) =>
   mailing.deliveries.reduce((sum, deliveryGroup) => sum + (deliveryGroup.state === state ? deliveryGroup.count : 0), 0);
 
-/** The members who have not got the message, or may not have. @param {Mailing} mailing */
+/**
+ * The members who have not got the message, or may not have.
+ * @param {Mailing} mailing
+ */
 export const countMissed = (mailing) =>
   mailing.deliveries.reduce(
     (sum, deliveryGroup) => sum + (["sent", "waiting"].includes(deliveryGroup.state) ? 0 : deliveryGroup.count),
@@ -44,10 +47,16 @@ export const isScheduled = ({ send_at, is_prepared }) => !is_prepared && Date.pa
 /** @param {Mailing} mailing */
 export const isSending = (mailing) => !mailing.is_finished && !isScheduled(mailing);
 
-/** When the mailing started, or will start. @param {Mailing} mailing */
+/**
+ * When the mailing started, or will start.
+ * @param {Mailing} mailing
+ */
 export const startOf = ({ send_at, created_at }) => send_at ?? created_at;
 
-/** A cache by unit code. The code stands in for a name that cannot be read. @type {Map<string, Promise<string>>} */
+/**
+ * A cache by unit code. The code stands in for a name that cannot be read.
+ * @type {Map<string, Promise<string>>}
+ */
 const unitNames = new Map();
 
 /** @param {Mail["MessageResponse"]} message */

@@ -56,7 +56,10 @@ function row(activity) {
   };
 }
 
-/** A row of two lines for the member's home, with a button for this date only. The title opens the details. @type {(activity: Activity) => Row} */
+/**
+ * A row of two lines for the member's home, with a button for this date only. The title opens the details.
+ * @type {(activity: Activity) => Row}
+ */
 export function shortRow(activity) {
   const { id, series_id, starts_at, all_day } = activity;
   const date = formatDate(starts_at, { weekday: "short", day: "numeric", month: "short" });
@@ -70,7 +73,11 @@ export function shortRow(activity) {
   };
 }
 
-/** Adds `remainingDates` and `isFirstFree`. @param {Campaign["OwnActivity"][]} activities @returns {Activity[]} */
+/**
+ * Adds `remainingDates` and `isFirstFree`.
+ * @param {Campaign["OwnActivity"][]} activities
+ * @returns {Activity[]}
+ */
 const withSeries = (activities) =>
   activities.map((activity) => {
     const series = activities.filter(
@@ -106,7 +113,10 @@ export function standsForSeries(activity, all) {
 export function createActivitiesCard() {
   const activities = loadActivities();
   const renderList = createShortList(10);
-  /** The ids of the series whose dates are all listed. @type {Set<Activity["series_id"]>} */
+  /**
+   * The ids of the series whose dates are all listed.
+   * @type {Set<Activity["series_id"]>}
+   */
   const unfolded = new Set();
   /** @type {(activity: Activity, all: Activity[]) => Row} */
   function foldingRow(activity, all) {

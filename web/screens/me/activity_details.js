@@ -53,7 +53,10 @@ export function renderLink({ link, mode, is_cancelled }) {
     : t("own_activities.no_link");
 }
 
-/** Returns the line that says whom to ask about the activity. @param {Activity} activity */
+/**
+ * Returns the line that says whom to ask about the activity.
+ * @param {Activity} activity
+ */
 async function fetchAskLine({ unit, organiser, leader }) {
   const [contacts, { email: unitEmail }] = await Promise.all([
     get("/membership/me/contacts", {}),
@@ -92,6 +95,9 @@ export function showDetails(activity) {
   );
 }
 
-/** Warns a member who has not signed up yet that the activity's leader will see their name. @param {Activity} activity */
+/**
+ * Warns a member who has not signed up yet that the activity's leader will see their name.
+ * @param {Activity} activity
+ */
 export const privacyWarning = ({ has_leader, is_leader, signup }) =>
   has_leader && !is_leader && !signup ? [t("hosting.sees_name")] : [];

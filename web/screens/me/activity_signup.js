@@ -13,7 +13,10 @@ import { button } from "../../ui/layout.js";
 import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
-/** Tells the dates of a series apart for a screen reader. @param {Activity} activity */
+/**
+ * Tells the dates of a series apart for a screen reader.
+ * @param {Activity} activity
+ */
 const titleWithDay = (activity) => `${activity.title}, ${formatLongDay(activity.starts_at)}`;
 
 /** @type {(id: string, series: boolean) => Promise<unknown>} */
@@ -23,7 +26,11 @@ const postCancel = (id, series) =>
 /** @type {ErrorFormatter} */
 const explain = ({ code }) => (code === "not_found" ? t("own_activities.closed") : undefined);
 
-/** Asks whether the member will attend remotely. Returns undefined if they close the dialog. @param {Activity} activity @returns {Promise<boolean | undefined>} */
+/**
+ * Asks whether the member will attend remotely. Returns undefined if they close the dialog.
+ * @param {Activity} activity
+ * @returns {Promise<boolean | undefined>}
+ */
 const askIfRemote = (activity) =>
   openDialog(
     t("own_activities.how"),
@@ -34,9 +41,15 @@ const askIfRemote = (activity) =>
       </div>`,
   );
 
-/** Signs up for the date, and with `series` for the later dates too. @type {(activity: Activity, series?: boolean) => Promise<void>} */
+/**
+ * Signs up for the date, and with `series` for the later dates too.
+ * @type {(activity: Activity, series?: boolean) => Promise<void>}
+ */
 async function signUp(activity, series = false) {
-  /** Only a hybrid activity lets the member choose. @type {boolean | null} */
+  /**
+   * Only a hybrid activity lets the member choose.
+   * @type {boolean | null}
+   */
   let remote = null;
   if (activity.mode === "hybrid") {
     const answer = await askIfRemote(activity);
@@ -58,7 +71,10 @@ async function signUp(activity, series = false) {
   }, explain);
 }
 
-/** Somebody else may get the seat, so there is no undo. @type {(activity: Activity, signupId: string) => Promise<void>} */
+/**
+ * Somebody else may get the seat, so there is no undo.
+ * @type {(activity: Activity, signupId: string) => Promise<void>}
+ */
 async function cancel(activity, signupId) {
   const hasSeatLimit = activity.free_seats !== null;
   const loss = hasSeatLimit ? t("own_activities.cancel_about") : "";

@@ -21,7 +21,10 @@ function explain({ code }) {
   return code === "member_holds_role" ? t("me.needs_passkey") : undefined;
 }
 
-/** @param {unknown} error @returns {never} */
+/**
+ * @param {unknown} error
+ * @returns {never}
+ */
 function explainLimit(error) {
   throw error instanceof ServiceUnavailableError && error.isRateLimited
     ? new ValidationError({ limit: t("me.address_limit") })

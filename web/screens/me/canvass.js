@@ -13,7 +13,10 @@ import { t } from "./texts/index.js";
 /** @type {ErrorFormatter} */
 const explain = ({ code }) => (code === "not_found" ? t("refusal.canvass_link_ended") : undefined);
 
-/** Opens the volunteer's page, unless the reports of an earlier canvass are in the way. @param {Canvass} canvass */
+/**
+ * Opens the volunteer's page, unless the reports of an earlier canvass are in the way.
+ * @param {Canvass} canvass
+ */
 async function join({ link_id }) {
   let obstacle = "";
   await runMutation(async () => {
@@ -39,7 +42,10 @@ function row(canvass) {
   return { leading: icon("door-open"), title: t("own_canvass.title", { unit: unit_name }), description, trailing };
 }
 
-/** A canvass can have several links, which end at the same time, and gets one row. @param {Canvass[]} links */
+/**
+ * A canvass can have several links, which end at the same time, and gets one row.
+ * @param {Canvass[]} links
+ */
 export function canvassRows(links) {
   const fullFirst = [...links].sort((a, b) => Number(b.is_full) - Number(a.is_full));
   return [...new Map(fullFirst.map((link) => [link.unit_name + link.until, link])).values()].map(row);

@@ -33,7 +33,10 @@ function row({ id, count, arena, held_on, can_void }) {
   return { leading: dateBadge(held_on), title, description, trailing };
 }
 
-/** @param {Parameters<typeof renderOwnReportButton>[0]} own @returns {Card} */
+/**
+ * @param {Parameters<typeof renderOwnReportButton>[0]} own
+ * @returns {Card}
+ */
 export function createConversationsCard(own) {
   const reports = createResource(() => getAll("/campaign/me/conversations", {}));
   const canvasses = createResource(() => get("/access/me/canvasses", {}));

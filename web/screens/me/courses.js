@@ -31,7 +31,10 @@ export const loadNextCourse = () =>
 const withdraw = (session_id) =>
   post("/training/me/enrolments/{session_id}/withdraw", { path: { session_id }, body: {} });
 
-/** Enrols the member, and reports it with undo. @param {Pick<Session, "id" | "title">} session */
+/**
+ * Enrols the member, and reports it with undo.
+ * @param {Pick<Session, "id" | "title">} session
+ */
 export const enrol = ({ id, title }) =>
   runMutation(async () => {
     const { state } = await post("/training/me/enrolments/{session_id}", { path: { session_id: id }, body: {} });
@@ -39,7 +42,10 @@ export const enrol = ({ id, title }) =>
     return { successMessage, undo: () => withdraw(id) };
   });
 
-/** Withdrawing has no undo, because somebody else may get the seat. @param {Session} session */
+/**
+ * Withdrawing has no undo, because somebody else may get the seat.
+ * @param {Session} session
+ */
 function askToWithdraw({ id, title }) {
   const question = {
     title: t("courses.own.withdraw_title", { title }),
@@ -52,7 +58,10 @@ function askToWithdraw({ id, title }) {
   });
 }
 
-/** Returns a row's buttons, or why the member cannot enrol. @type {(session: Session, all: Session[]) => unknown} */
+/**
+ * Returns a row's buttons, or why the member cannot enrol.
+ * @type {(session: Session, all: Session[]) => unknown}
+ */
 function renderSessionActions(session, all) {
   const { state, title, starts_on, free_seats, required, link } = session;
   const ariaContext = starts_on ? `${title}, ${formatDay(starts_on)}` : title;

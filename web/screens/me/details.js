@@ -29,7 +29,10 @@ const backgroundTitle = () => t(isInUse("union") ? "background.change" : "backgr
 /** @param {Membership["MePatch"]} body */
 const send = (body) => patch("/membership/me", { body });
 
-/** @param {Membership["MePatch"]} changes @param {Membership["MePatch"]} earlier */
+/**
+ * @param {Membership["MePatch"]} changes
+ * @param {Membership["MePatch"]} earlier
+ */
 async function save(changes, earlier) {
   if (!Object.keys(changes).length) return;
   await send(changes);

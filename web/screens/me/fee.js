@@ -20,7 +20,10 @@ const renderPayment = ({ fee_text, payment_url }, heading) => html`<div class="f
   ${payment_url ? html`<div class="main-action">${button(t("me.pay"), payment_url, { variant: "primary" })}</div>` : nothing}
 </div>${payment_url ? codePicture(payment_url) : nothing}</div>`;
 
-/** For a newcomer who has never paid. @param {Fee} fee */
+/**
+ * For a newcomer who has never paid.
+ * @param {Fee} fee
+ */
 export const renderPaymentCard = (fee) => card({}, renderPayment(fee, html`<h2>${title()}</h2>`));
 
 /**

@@ -48,7 +48,10 @@ export function askFriendRow() {
   };
 }
 
-/** Everything to share. @returns {Card} */
+/**
+ * Everything to share.
+ * @returns {Card}
+ */
 export function createFriendsCard() {
   const renderShare = createPersonalLinkView();
   const lists = [loadPetitions(), loadActivities()];

@@ -18,7 +18,10 @@ export const loadHosting = () => createResource(() => get("/campaign/me/hosting"
 /** @param {Campaign["VersionRequest"]} template */
 export const showPlan = (template) => openDialog(template.title, () => renderMaterial(template));
 
-/** The invitation to host, if the member has anything to choose from. @param {Campaign["OwnHosting"] | undefined} hosting */
+/**
+ * The invitation to host, if the member has anything to choose from.
+ * @param {Campaign["OwnHosting"] | undefined} hosting
+ */
 export function hostRows(hosting) {
   if (!hosting?.templates.length) return [];
   const leading = coverTile("host", "users");

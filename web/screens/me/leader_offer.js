@@ -35,7 +35,10 @@ function changeOffer(stored) {
   return openDialog(t("leading.offer"), (close) => renderResource(topics, () => form.render(close)));
 }
 
-/** Only a member who holds a public office sees this. @returns {Card} */
+/**
+ * Only a member who holds a public office sees this.
+ * @returns {Card}
+ */
 export function createLeaderOfferView() {
   const offer = createResource(() => get("/campaign/me/leader-offer", {}));
   /** @param {Campaign["OwnOffer"]} stored */

@@ -8,7 +8,10 @@ import { t } from "./texts/index.js";
 /** @typedef {Campaign["LedActivity"]} Activity */
 /** @typedef {Membership["NamedSheet"]} Sheet */
 
-/** The sheet begins with the leader. People of other units have no name on it, and get a number. @param {Sheet} sheet */
+/**
+ * The sheet begins with the leader. People of other units have no name on it, and get a number.
+ * @param {Sheet} sheet
+ */
 function people({ entries }) {
   const [leader, ...participants] = entries;
   const unnamed = participants.filter(({ name }) => name === null || name === undefined);

@@ -20,7 +20,10 @@ import { t } from "./texts/index.js";
 
 export const fetchLedActivities = () => getAll("/campaign/me/led-activities", {});
 
-/** Whether the leader can check who came. `has_sheet` is true while they may see the participants' names. @param {Activity} activity */
+/**
+ * Whether the leader can check who came. `has_sheet` is true while they may see the participants' names.
+ * @param {Activity} activity
+ */
 export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
 
 export const renderGuideLink = () =>
@@ -28,7 +31,10 @@ export const renderGuideLink = () =>
     ? html`<p><a href="/guides?guide=activity_leader">${t("leading.guide")}</a></p>`
     : nothing;
 
-/** Showing the leader's name in public needs consent, so the privacy notice's version is sent with it. @type {(activity: Activity, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
+/**
+ * Showing the leader's name in public needs consent, so the privacy notice's version is sent with it.
+ * @type {(activity: Activity, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>}
+ */
 export const postAnswer = async ({ id }, answer) => {
   const body = { ...answer, notice_version: answer.is_public ? await currentNoticeVersion() : null };
   return post("/campaign/me/led-activities/{activity_id}/answer", { path: { activity_id: id }, body });
@@ -55,7 +61,10 @@ export function renderActivityFacts(activity, dates = [activity]) {
   ]);
 }
 
-/** The answer is for all `dates`: the activity and the later ones of its series. @type {(activity: Activity, dates?: Activity[]) => unknown} */
+/**
+ * The answer is for all `dates`: the activity and the later ones of its series.
+ * @type {(activity: Activity, dates?: Activity[]) => unknown}
+ */
 export function openAnswerDialog(activity, dates = [activity]) {
   const series = dates.length > 1;
   const decline = () =>
@@ -80,7 +89,10 @@ export function openAnswerDialog(activity, dates = [activity]) {
   });
 }
 
-/** Shows a group of dates by its first. @param {Activity[]} dates */
+/**
+ * Shows a group of dates by its first.
+ * @param {Activity[]} dates
+ */
 function renderEntry(dates) {
   const [activity] = dates;
   const { title, unit_name: unit, signed_up: count } = activity;
@@ -100,11 +112,17 @@ function linkLabel(activity) {
   return t(canTick(activity) ? "leading.tick" : "leading.see");
 }
 
-/** Whether the member has yet to answer or to lead, or can still correct the attendance. @param {Activity} activity */
+/**
+ * Whether the member has yet to answer or to lead, or can still correct the attendance.
+ * @param {Activity} activity
+ */
 const isCurrent = ({ status, leader_answer, has_sheet }) =>
   status === "planned" ? leader_answer !== "declined" : has_sheet;
 
-/** Groups the dates of a series that have the same answer and status, so that ten weekly meetings are one question. @param {Activity[]} activities */
+/**
+ * Groups the dates of a series that have the same answer and status, so that ten weekly meetings are one question.
+ * @param {Activity[]} activities
+ */
 function groupDates(activities) {
   /** @type {Map<string, Activity[]>} */
   const groups = new Map();

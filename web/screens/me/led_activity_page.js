@@ -40,7 +40,10 @@ import { t } from "./texts/index.js";
 /** What the page loads if the member does not lead the activity. */
 const NOT_THE_LEADER = null;
 
-/** Whether the leader's name is public. It also applies to a series' later dates. @param {Activity} activity */
+/**
+ * Whether the leader's name is public. It also applies to a series' later dates.
+ * @param {Activity} activity
+ */
 function renderPublicSwitch(activity) {
   const onChange = () =>
     runMutation(async () => {
@@ -87,7 +90,10 @@ function cancel({ id }) {
   return confirmAndMutate(question, change, explain);
 }
 
-/** A host also invites people, reads the plan and can cancel. @type {(activity: Activity, content: unknown) => unknown} */
+/**
+ * A host also invites people, reads the plan and can cancel.
+ * @type {(activity: Activity, content: unknown) => unknown}
+ */
 function renderHostView(activity, content) {
   const { id, title, plan, public_path: path } = activity;
   const when = `${capitalise(formatLongDay(activity.starts_at))} ${startTimeOf(activity)}`;

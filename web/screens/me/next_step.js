@@ -17,7 +17,10 @@ const NEW_DAYS = 365;
 /** @param {Membership["MeResponse"] | undefined} me */
 export const isNew = (me) => firstDay(me?.joined_on ?? null) > addDays(today(), -NEW_DAYS);
 
-/** The row has no room for what a member should know before enrolling. @param {Training["OwnSession"]} session */
+/**
+ * The row has no room for what a member should know before enrolling.
+ * @param {Training["OwnSession"]} session
+ */
 async function askToEnrol(session) {
   const message = `${aboutSession(session)}. ${t("courses.own.name_shown")}`;
   const question = { title: session.title, message, confirmLabel: t("courses.own.enrol"), isDestructive: false };

@@ -14,7 +14,10 @@ import { t } from "./texts/index.js";
 /** @type {Map<string, Answering>} */
 const answerings = new Map();
 
-/** Returns the member's part in a consultation, which lasts as long as the page. @param {string} consultation_id */
+/**
+ * Returns the member's part in a consultation, which lasts as long as the page.
+ * @param {string} consultation_id
+ */
 export function answeringOf(consultation_id) {
   const answering =
     answerings.get(consultation_id) ??

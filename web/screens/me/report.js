@@ -85,7 +85,9 @@ function renderOnlineFields(fields, campaigns) {
     ${campaigns.length ? fields.select("campaign_id", t("own_conversations.campaign"), choices, options) : nothing}`;
 }
 
-/** @param {string} unit The name of the unit that the report counts for. */
+/**
+ * @param {string} unit The name of the unit that the report counts for.
+ */
 function openReport(unit) {
   const id = unansweredId ?? newId();
   const day = today();

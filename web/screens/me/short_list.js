@@ -6,7 +6,10 @@ import { button, itemList } from "../../ui/layout.js";
 import { rerender } from "../../ui/render.js";
 import { t } from "./texts/index.js";
 
-/** Returns the function that renders the entries. @param {number} length */
+/**
+ * Returns the function that renders the entries.
+ * @param {number} length
+ */
 export function createShortList(length) {
   const id = newId();
   let isWhole = false;

@@ -34,7 +34,10 @@ function removePasskey({ id }, isLast) {
   return confirmAndMutate({ title: t("me.remove_title"), message, confirmLabel: t("me.remove") }, remove);
 }
 
-/** Passkeys are for roles. Only a session that opens one can change them. @param {Session} session */
+/**
+ * Passkeys are for roles. Only a session that opens one can change them.
+ * @param {Session} session
+ */
 export function createPasskeysCard(session) {
   if (!session.unit.code) return () => nothing;
   const passkeys = createResource(() => get("/access/me/passkeys", {}));

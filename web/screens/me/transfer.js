@@ -27,7 +27,10 @@ export class TransferOffer {
     this.#contact = createStaticResource(() => fetchContactAddress(before.unit));
   }
 
-  /** Renders nothing once the change is undone. No other country has a unit to transfer to. @param {Me} me */
+  /**
+   * Renders nothing once the change is undone. No other country has a unit to transfer to.
+   * @param {Me} me
+   */
   render({ city, country, unit_name: unit }) {
     if (!city || city !== this.#town || country) return nothing;
     const email = this.#contact?.value?.email;

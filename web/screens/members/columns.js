@@ -21,7 +21,10 @@ const STEP_COLOURS = /** @type {const} */ ({
 /** @param {Member} member */
 const renderNameCell = (member) => html`<a href=${buildUrl(`/members/${member.id}`)}>${member.name}</a>`;
 
-/** Shows the best way to reach a current member. @param {Member} member */
+/**
+ * Shows the best way to reach a current member.
+ * @param {Member} member
+ */
 function renderContactCell({ details, left_on }) {
   if (!details || left_on) return nothing;
   if (details.do_not_call) return html`<span class="soft">${t("calls.do_not_call")}</span>`;
@@ -37,7 +40,10 @@ function renderStatusCell({ left_on, details, next_step: step }) {
   return html`${t("members.left_on", { day: formatDay(left_on) })}${reason}`;
 }
 
-/** The name of the column and the filter for the units below. @param {MemberList} list */
+/**
+ * The name of the column and the filter for the units below.
+ * @param {MemberList} list
+ */
 export const lowerUnitsLabel = ({ unit }) =>
   t(unit.kind === "party" ? "unit.district" : unit.kind === "district" ? "unit.branch" : "unit.association");
 

@@ -16,8 +16,14 @@ import { createResource } from "../../ui/resource.js";
 import { currentUrlWith } from "../../ui/url.js";
 
 /** @typedef {Membership["ListedMember"]} Member */
-/** @typedef {"within" | "interest" | "competence" | "order"} Filter `within` is the code of a unit below. An empty value filters nothing. */
-/** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows A list has `next`, the cursor of its next page. A search is `truncated` if it has too many hits. */
+/**
+ * `within` is the code of a unit below. An empty value filters nothing.
+ * @typedef {"within" | "interest" | "competence" | "order"} Filter
+ */
+/**
+ * A list has `next`, the cursor of its next page. A search is `truncated` if it has too many hits.
+ * @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows
+ */
 
 const PAGE_ROWS = 50;
 const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
@@ -128,7 +134,10 @@ export class MemberList {
     return MEMBER_NUMBER.test(this.text) ? { member_number: this.text } : null;
   }
 
-  /** Null means that the text cannot be searched for. @returns {Promise<Rows | null>} */
+  /**
+   * Null means that the text cannot be searched for.
+   * @returns {Promise<Rows | null>}
+   */
   async #search() {
     const rows = await this.#searchFor(this.#numberQuery() ?? personQuery(this.text));
     if (rows?.items.length || !this.may("membership:personal")) return rows;

@@ -70,7 +70,10 @@ export function renderForSelected(list, selected) {
     ${button(t("members.unselect"), clear, { variant: "tertiary" })}`;
 }
 
-/** Writing is common, and the rest goes under "More options". @param {MemberList} list */
+/**
+ * Writing is common, and the rest goes under "More options".
+ * @param {MemberList} list
+ */
 export function forWholeList(list) {
   const count = list.counts.value?.[list.name];
   if (!count || list.text) return { write: null, menuItems: [] };

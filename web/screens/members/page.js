@@ -26,13 +26,22 @@ import { t } from "./texts/index.js";
 
 await loadStyles(new URL("list.css", import.meta.url));
 
-/** A search replaces the named list and its filters. @param {MemberList} list */
+/**
+ * A search replaces the named list and its filters.
+ * @param {MemberList} list
+ */
 const isSearching = (list) => Boolean(list.text);
 
-/** Members are checked in order to invite them, which former members cannot be. @param {MemberList} list */
+/**
+ * Members are checked in order to invite them, which former members cannot be.
+ * @param {MemberList} list
+ */
 const hasCheckboxes = (list) => list.may("mail:invite") && list.name !== "left";
 
-/** The access log records each hit, so the box searches on submit, and not while typing. @param {MemberList} list */
+/**
+ * The access log records each hit, so the box searches on submit, and not while typing.
+ * @param {MemberList} list
+ */
 function renderSearchBox(list) {
   const label = t(list.may("membership:contacts") ? "members.search_label" : "members.search_name");
   const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
@@ -136,7 +145,10 @@ function heading(list) {
   };
 }
 
-/** The menu of the named lists, such as "new" and "unpaid". @param {MemberList} list */
+/**
+ * The menu of the named lists, such as "new" and "unpaid".
+ * @param {MemberList} list
+ */
 function renderNamedListsMenu(list) {
   const entries = list.names.map((listName) => ({
     label: t(`members.list.${listName}`),
@@ -158,7 +170,10 @@ function showFiltersButton(list) {
   return html`<span class="show-filters">${button(t("members.filter"), showFilters, { variant: "tertiary" })}</span>`;
 }
 
-/** An officer who may not write to the whole list is told to check members instead. @param {MemberList} list */
+/**
+ * An officer who may not write to the whole list is told to check members instead.
+ * @param {MemberList} list
+ */
 function renderWriteButtonOrHint(list) {
   const writeButton = forWholeList(list).write;
   if (writeButton) return writeButton;
@@ -166,7 +181,10 @@ function renderWriteButtonOrHint(list) {
   return hasRowsToTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
 }
 
-/** The bar above the table while no member is checked. @param {MemberList} list */
+/**
+ * The bar above the table while no member is checked.
+ * @param {MemberList} list
+ */
 function renderListBar(list) {
   const canRecordFees = list.name === "unpaid" && !isSearching(list) && list.may("membership:fees");
   const fees = canRecordFees ? button(t("members.to_fees"), buildUrl("/fees"), { variant: "tertiary" }) : nothing;

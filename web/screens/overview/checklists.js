@@ -40,7 +40,10 @@ export const toDoLines = (toDos, unit) =>
     action: (isMain) => renderToDoButton(toDo, unit, isMain),
   }));
 
-/** Skips a step for the whole unit, or restores it. @type {(unit: Unit, key: string, isSkipped: boolean) => Promise<void>} */
+/**
+ * Skips a step for the whole unit, or restores it.
+ * @type {(unit: Unit, key: string, isSkipped: boolean) => Promise<void>}
+ */
 export async function setSkipped(unit, key, isSkipped) {
   const step = /** @type {Mail["StepChoice"]["step"]} */ (key);
   await put("/mail/week/steps", { body: { unit: unit.code, step, is_skipped: isSkipped } });
@@ -82,7 +85,10 @@ export function renderChecklist(lines, context, outcomeOfSkipping) {
       ${bar(done / lines.length)}${itemList(stepRows)}</div>`;
 }
 
-/** The page with all the yearly steps. @type {(context: Context) => () => Content} */
+/**
+ * The page with all the yearly steps.
+ * @type {(context: Context) => () => Content}
+ */
 export function createYearlyStepsPage(context) {
   const { unit } = context;
   const week = loadWeek(unit.code);

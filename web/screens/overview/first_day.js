@@ -56,7 +56,10 @@ function stepLine(step, skipped) {
   };
 }
 
-/** Returns a line for each step, or none if the first day is over. @type {(unit: Unit) => Promise<Line[]>} */
+/**
+ * Returns a line for each step, or none if the first day is over.
+ * @type {(unit: Unit) => Promise<Line[]>}
+ */
 async function fetchLines(unit) {
   // This read shares the request of the to-do list, which also reports its failure. An established unit need not wait for it.
   const pendingWeek = get("/mail/week", { query: { unit: unit.code } }).catch(() => null);
@@ -72,7 +75,10 @@ async function fetchLines(unit) {
   return [];
 }
 
-/** Starts to load the checklist's lines. Returns null unless the user is one of the unit's own chairs. @param {Context} context */
+/**
+ * Starts to load the checklist's lines. Returns null unless the user is one of the unit's own chairs.
+ * @param {Context} context
+ */
 export function loadFirstDay({ session, unit }) {
   const isOwnChair = unit.code === session.unit.code && session.scopes.includes("access:settings");
   return isOwnChair && unit.kind !== "association" ? createResource(() => fetchLines(unit)) : null;

@@ -37,7 +37,10 @@ async function hasRegister() {
   return items.length === MIN_MEMBERS || items.some(({ id, source }) => source === "import" && !chairIds.has(id));
 }
 
-/** For example, an imported officer has not been invited to sign in. @param {Access["Holder"]} holder */
+/**
+ * For example, an imported officer has not been invited to sign in.
+ * @param {Access["Holder"]} holder
+ */
 const isUninvited = ({ state }) => state === "uninvited";
 
 /**
@@ -61,7 +64,10 @@ async function fetchChairsStep(unit) {
   };
 }
 
-/** Whether the branch has planned a course, or its members can take member education elsewhere. @param {string} unit */
+/**
+ * Whether the branch has planned a course, or its members can take member education elsewhere.
+ * @param {string} unit
+ */
 async function hasCourse(unit) {
   const [own, upcoming] = await Promise.all([
     getAll("/training/sessions", { query: { unit } }),
@@ -77,7 +83,10 @@ const fetchNeed = (code) => get("/membership/units/{code}/support-need", { path:
 /** @param {string} unit */
 const fetchTaskCounts = (unit) => get("/membership/tasks/counts", { query: { unit } });
 
-/** Several readers make the same request, which the API client then sends only once. @type {Record<Step["key"], Reader>} */
+/**
+ * Several readers make the same request, which the API client then sends only once.
+ * @type {Record<Step["key"], Reader>}
+ */
 const READERS = {
   name: async () => ({ isDone: organisation.name !== null, href: "/settings" }),
   register: async () => ({ isDone: await hasRegister(), href: "/members/import" }),
@@ -127,7 +136,10 @@ const READERS = {
   },
 };
 
-/** The steps of each kind of unit. @type {Record<string, Step["key"][] | undefined>} */
+/**
+ * The steps of each kind of unit.
+ * @type {Record<string, Step["key"][] | undefined>}
+ */
 const KEYS = {
   party: ["name", "register", "fee", "contact", "privacy", "chairs", "targets"],
   district: ["branch_chairs", "contact"],

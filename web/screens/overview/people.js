@@ -31,14 +31,20 @@ const PATH_STEPS = /** @type {const} */ ([
     (step !== "educated" || programme.obligations.member_education),
 );
 
-/** Early in the year, the new path has hardly begun, so last year's is shown if there is one. @param {string} unit */
+/**
+ * Early in the year, the new path has hardly begun, so last year's is shown if there is one.
+ * @param {string} unit
+ */
 async function fetchPath(unit) {
   const fetchPathOfYear = (/** @type {number} */ year) => get("/membership/path", { query: { unit, year } });
   const last = isEarlyInYear(today()) ? await fetchPathOfYear(thisYear() - 1) : null;
   return last?.steps.prospects ? last : fetchPathOfYear(thisYear());
 }
 
-/** One dot for each person, piled from the bottom of a drawing that has room for `most`. @type {(count: number, most: number) => unknown} */
+/**
+ * One dot for each person, piled from the bottom of a drawing that has room for `most`.
+ * @type {(count: number, most: number) => unknown}
+ */
 function renderDots(count, most) {
   const width = most > FEW_DOTS ? 10 : 5;
   const height = Math.ceil(most / width);
@@ -71,7 +77,10 @@ export function createPathCard({ unit }) {
   };
 }
 
-/** Topics are counted by month and are a day behind, so the card covers two months and is not polled. @param {Context} context */
+/**
+ * Topics are counted by month and are a day behind, so the card covers two months and is not polled.
+ * @param {Context} context
+ */
 export function createTopicsCard({ session, unit }) {
   const firstOfMonth = (/** @type {string} */ day) => `${day.slice(0, 7)}-01`;
   const endOfLastMonth = addDays(firstOfMonth(today()), -1);

@@ -27,7 +27,10 @@ const PIN_RADIUS = 12;
 /** @typedef {(typeof STATES)[number] | "far_behind" | "far_missed"} State */
 /** @typedef {Metrics["ChildResponse"] & {share: number, state: State}} Ranked */
 
-/** The legend's order: the goals' states, with each "far" state after its milder one. @type {State[]} */
+/**
+ * The legend's order: the goals' states, with each "far" state after its milder one.
+ * @type {State[]}
+ */
 const ALL_STATES = [...STATES];
 ALL_STATES.splice(STATES.indexOf("missed") + 1, 0, "far_missed");
 ALL_STATES.splice(STATES.indexOf("behind") + 1, 0, "far_behind");
@@ -61,7 +64,10 @@ export function rank({ year, as_of }, { kind }, results) {
 /** @type {(goal: Goal, unit: Ranked) => string} */
 const resultText = (goal, unit) => figureText({ ...unit, kind: goal.kind });
 
-/** A unit's name, result, state and bar. @type {(goal: Goal, unit: Ranked) => Content} */
+/**
+ * A unit's name, result, state and bar.
+ * @type {(goal: Goal, unit: Ranked) => Content}
+ */
 const renderUnitProgress = (goal, unit) => html`
   <div class="unit-progress">
     <b><a href=${buildUrl("/", { unit: unit.unit })}>${unit.name}</a></b>

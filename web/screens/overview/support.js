@@ -18,7 +18,10 @@ import { t } from "./texts/index.js";
 
 const MAX_UNITS = 5;
 
-/** Returns the goal that the units are compared on: the first main goal with a target. @param {Scoreboard} scoreboard */
+/**
+ * Returns the goal that the units are compared on: the first main goal with a target.
+ * @param {Scoreboard} scoreboard
+ */
 function leadingGoal({ goals }) {
   const counted = goals.filter(({ main, kind }) => main && kind !== "panel");
   return counted.find(({ target }) => target) ?? counted[0];
@@ -34,7 +37,10 @@ function renderSupportList(needy, url) {
   return html`<ol class="needy">${entries}</ol>`;
 }
 
-/** Returns `{ map }`, in which `map` is null if the programme has no map of this unit. @param {Context["unit"]} unit */
+/**
+ * Returns `{ map }`, in which `map` is null if the programme has no map of this unit.
+ * @param {Context["unit"]} unit
+ */
 async function fetchGeography(unit) {
   const map = programme.has_map ? await fetchAreas(unit) : null;
   return { map: map?.areas.size ? map : null };

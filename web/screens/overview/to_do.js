@@ -17,7 +17,10 @@ import { t } from "./texts/index.js";
 
 /** How many lines show until the user asks for more. */
 const MAX_LINES = 3;
-/** By a step of the first day, the kind of to-do that asks for the same work, and is hidden while that step is open. @type {Record<string, Mail["ToDo"]["kind"]>} */
+/**
+ * By a step of the first day, the kind of to-do that asks for the same work, and is hidden while that step is open.
+ * @type {Record<string, Mail["ToDo"]["kind"]>}
+ */
 const SAME_TO_DOS = { officers: "fill_role", activity: "plan_activity", course: "plan_course", targets: "set_targets" };
 
 /**

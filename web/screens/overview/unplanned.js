@@ -11,7 +11,10 @@ import { Table } from "../../ui/table.js";
 import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
-/** The largest come first. @param {string} unit */
+/**
+ * The largest come first.
+ * @param {string} unit
+ */
 async function fetchUnplanned(unit) {
   const [{ to_dos: toDos, missing }, { children }] = await Promise.all([
     get("/mail/week", { query: { unit } }),

@@ -18,7 +18,10 @@ import { t } from "./texts/index.js";
 const LOGO_TYPES = ["image/png", "image/jpeg", "image/webp"];
 const LOGO_PIXELS = { width: 288, height: 96 };
 
-/** Returns the image as a small data URL, or null if the file is no such image. @param {File} file */
+/**
+ * Returns the image as a small data URL, or null if the file is no such image.
+ * @param {File} file
+ */
 async function shrink(file) {
   const image = LOGO_TYPES.includes(file.type) && (await createImageBitmap(file).catch(() => null));
   if (!image) return null;

@@ -16,9 +16,15 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Access["ConnectionResponse"]} Connection */
 /** @typedef {Connection["scopes"][number]} Scope */
-/** @typedef {{code: string, name: string}} ScopedUnit The unit to which a connection's scopes apply. */
+/**
+ * The unit to which a connection's scopes apply.
+ * @typedef {{code: string, name: string}} ScopedUnit
+ */
 
-/** The scopes that a chair can grant. @type {Scope[]} */
+/**
+ * The scopes that a chair can grant.
+ * @type {Scope[]}
+ */
 export const GRANTABLE_SCOPES = [
   "membership:read",
   "membership:personal",
@@ -35,7 +41,10 @@ export const GRANTABLE_SCOPES = [
   "metrics:targets",
 ];
 
-/** The scopes that are checked at first for each kind of system. The kind itself is not saved. @type {Record<"fees" | "website" | "other", Scope[]>} */
+/**
+ * The scopes that are checked at first for each kind of system. The kind itself is not saved.
+ * @type {Record<"fees" | "website" | "other", Scope[]>}
+ */
 const SCOPES_BY_KIND = {
   fees: ["membership:read", "membership:personal", "membership:write", "membership:export"],
   website: ["membership:prospect"],
@@ -49,7 +58,10 @@ export const describeScope = (scope) => t(`connections.scope.${scope}`);
 /** @param {ScopedUnit} unit */
 export const connectionUnitName = ({ code, name }) => (code === PARTY ? t("unit.party") : name);
 
-/** Turns "Fee system" into "fee_system". @param {string} text */
+/**
+ * Turns "Fee system" into "fee_system".
+ * @param {string} text
+ */
 const asClientId = (text) =>
   text
     .normalize("NFD")
@@ -153,7 +165,10 @@ export function editConnection({ name, scopes, unit, unit_name }, party) {
   });
 }
 
-/** This makes the user the connection's owner, so it is also how a suspended one is taken over. @param {Connection} connection */
+/**
+ * This makes the user the connection's owner, so it is also how a suspended one is taken over.
+ * @param {Connection} connection
+ */
 export function replaceSecret({ name, suspended_at }) {
   const confirmLabel = t(suspended_at ? "connections.take_over" : "connections.new_secret");
   const about = t(suspended_at ? "connections.take_over_about" : "connections.new_secret_about");

@@ -65,7 +65,10 @@ async function fetchConnections() {
   return { all, webhooks: webhooks.items, ownerNames };
 }
 
-/** Starts to load the connections, and returns the function that renders their cards. @param {Unit} party */
+/**
+ * Starts to load the connections, and returns the function that renders their cards.
+ * @param {Unit} party
+ */
 export function createConnectionCards(party) {
   const connections = createResource(fetchConnections);
   const add = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });

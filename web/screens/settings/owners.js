@@ -7,7 +7,10 @@ import { html, nothing } from "../../ui/html.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {{owner_id: string | null, suspended_at: string | null}} Owned */
-/** @typedef {Map<string, string>} Names The owners' names, by member id. */
+/**
+ * The owners' names, by member id.
+ * @typedef {Map<string, string>} Names
+ */
 
 /**
  * @param {Owned[]} owned

@@ -59,10 +59,16 @@ function renderVariable(name) {
 class Editor {
   /** @type {{subject: string, text: string} | null} */
   #preview = null;
-  /** What is shown instead of a preview that failed. @type {unknown} */
+  /**
+   * What is shown instead of a preview that failed.
+   * @type {unknown}
+   */
   #problem = null;
   #timer = 0;
-  /** The form's fields, kept so that the preview can show its errors at them. @type {Fields | null} */
+  /**
+   * The form's fields, kept so that the preview can show its errors at them.
+   * @type {Fields | null}
+   */
   #formFields = null;
 
   /** @param {Template} stored */
@@ -99,7 +105,10 @@ class Editor {
     rerender();
   }
 
-  /** Shows a fault in the template at its field. Returns the text for the preview's place. @param {unknown} error */
+  /**
+   * Shows a fault in the template at its field. Returns the text for the preview's place.
+   * @param {unknown} error
+   */
   #showFailure(error) {
     const isAtField = error instanceof ValidationError && this.#formFields?.setErrors(error.fields);
     return isAtField ? t("templates.no_preview") : describeError(error);
@@ -146,7 +155,10 @@ export function createTemplatesCard() {
   const chooser = new Fields();
   /** @type {{kind: string, language: string}} */
   const chosen = { kind: "welcome", language: pageLanguage };
-  /** An editor keeps its draft until its stored version changes. @type {Map<string, Editor>} */
+  /**
+   * An editor keeps its draft until its stored version changes.
+   * @type {Map<string, Editor>}
+   */
   const editors = new Map();
 
   /** @param {keyof typeof chosen} name */

@@ -94,7 +94,10 @@ async function addOrChange(name, webhook) {
   if (newSecret) await showSecret(name, newSecret);
 }
 
-/** This makes the user the webhook's owner, so it is also how a suspended one is taken over. @param {Webhook} webhook */
+/**
+ * This makes the user the webhook's owner, so it is also how a suspended one is taken over.
+ * @param {Webhook} webhook
+ */
 function rotateSecret({ name, url, suspended_at }) {
   const confirmLabel = t(suspended_at ? "webhook.take_over" : "webhook.new_secret");
   const about = suspended_at ? t("webhook.take_over_about", { url }) : t("webhook.new_secret_about");

@@ -10,7 +10,10 @@ import { publicPaths } from "../../texts/programme.js";
 import { t } from "../../texts/start/index.js";
 import { act, renderDeadEnd, renderNotice, showOffline, unitNameAsPlace, updatePage } from "./shell.js";
 
-/** @typedef {Access["SessionResponse"] | null} Canvass The session that this device has already. */
+/**
+ * The session that this device has already.
+ * @typedef {Access["SessionResponse"] | null} Canvass
+ */
 
 const CLOSED = /** @type {const} */ (["used", "ended", "revoked"]);
 

@@ -48,13 +48,19 @@ export async function act(action, explain) {
   document.querySelector(".notice")?.scrollIntoView({ block: "nearest" });
 }
 
-/** Opens another page. The buttons stay off meanwhile. @type {(url: string) => Promise<never>} */
+/**
+ * Opens another page. The buttons stay off meanwhile.
+ * @type {(url: string) => Promise<never>}
+ */
 export function leave(url) {
   location.replace(url);
   return new Promise(() => {});
 }
 
-/** A link that leads nowhere. @type {(title: string, about?: string) => unknown} */
+/**
+ * A link that leads nowhere.
+ * @type {(title: string, about?: string) => unknown}
+ */
 export const renderDeadEnd = (title, about) => html`<section class="card">
   <div role="alert"><h1>${title}</h1></div>
   ${about ? html`<p>${about}</p>` : nothing}

@@ -29,7 +29,10 @@ import { t } from "./texts/index.js";
  * One row of the list. `name` is the member's, and is missing if they have moved away.
  * @typedef {Training["ObligationResponse"] & {name: string | undefined}} Obligation
  */
-/** @typedef {Map<string, ReturnType<typeof countsOf>>} Counts By kind of training. */
+/**
+ * By kind of training.
+ * @typedef {Map<string, ReturnType<typeof countsOf>>} Counts
+ */
 /** @typedef {{unit: string, kind: Obligation["kind"], stage: (typeof STAGES)[number]}} Filter */
 
 const SESSIONS_SHOWN = 2;
@@ -101,7 +104,10 @@ function renderNearestCard(sessions, unit) {
   return card({ title: t("courses.nearest") }, content);
 }
 
-/** Lists the nearest sessions that have room, by date. @type {(byDistance: Upcoming[], unit: Unit) => unknown} */
+/**
+ * Lists the nearest sessions that have room, by date.
+ * @type {(byDistance: Upcoming[], unit: Unit) => unknown}
+ */
 function renderNearestRows(byDistance, unit) {
   // `free_seats` is null if the seats are unlimited.
   const withRoom = byDistance.filter((session) => session.free_seats !== 0);

@@ -59,7 +59,10 @@ async function handOut(request) {
   return fetchHeld();
 }
 
-/** The server's `doors` is a list, but an Area's `doors` is how many have been knocked on. @returns {Promise<Area | null>} */
+/**
+ * The server's `doors` is a list, but an Area's `doors` is how many have been knocked on.
+ * @returns {Promise<Area | null>}
+ */
 async function fetchHeld() {
   /** @type {Campaign["HeldAreaPage"]} */
   const { items } = await sendSigned(keepSession, "/campaign/areas/held");
@@ -123,7 +126,10 @@ const renderAddresses = ({ entrances }) => html`<ul class="addresses" aria-label
   ${entrances.map(({ label }) => html`<li>${label}</li>`)}
 </ul>`;
 
-/** Without addresses, a border alone does not say which streets are meant. @param {Campaign["GeoPolygon"]} polygon */
+/**
+ * Without addresses, a border alone does not say which streets are meant.
+ * @param {Campaign["GeoPolygon"]} polygon
+ */
 const renderMapLink = (
   polygon,
 ) => html`<a href="https://www.openstreetmap.org/?bbox=${boundsOfBorders([polygon]).join(",")}"

@@ -19,7 +19,10 @@ export async function refreshBoardAnswer() {
   }
 }
 
-/** The answer is unfolded until the day's first conversation. @param {boolean} isBeginning */
+/**
+ * The answer is unfolded until the day's first conversation.
+ * @param {boolean} isBeginning
+ */
 export const renderLatestBoardAnswer = (isBeginning) =>
   latest
     ? html`<details class="board-answer" ?open=${isBeginning}>

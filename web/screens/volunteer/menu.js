@@ -39,7 +39,10 @@ async function describeCode() {
   return t("menu.code", { address: location.host, code: code.replace(/^(.{4})/, "$1 ") });
 }
 
-/** The menu's button toggles it, and any other click or Escape closes it. Safari before 17 lacks `popover`. @param {Event} event */
+/**
+ * The menu's button toggles it, and any other click or Escape closes it. Safari before 17 lacks `popover`.
+ * @param {Event} event
+ */
 function toggleMenu({ type, target }) {
   const button = document.getElementById("menu-button");
   button?.setAttribute(

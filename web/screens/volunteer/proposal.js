@@ -6,9 +6,15 @@ import { html } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession, status } from "./sender.js";
 
-/** @typedef {(request: () => Promise<unknown>) => void} Ask Runs what needs coverage, and shows the text that it returns. */
+/**
+ * Runs what needs coverage, and shows the text that it returns.
+ * @typedef {(request: () => Promise<unknown>) => void} Ask
+ */
 
-/** Identifies the sentence that is being written, so that a retry counts once. Null while the form is closed. @type {string | null} */
+/**
+ * Identifies the sentence that is being written, so that a retry counts once. Null while the form is closed.
+ * @type {string | null}
+ */
 let retryId = null;
 
 export const isProposing = () => retryId !== null;

@@ -14,7 +14,10 @@ import { t } from "../../texts/volunteer/index.js";
  * @param {string} door
  */
 const partsOf = (door) => door.split(".").map(Number);
-/** `2.3.1` gives `2.3`. @param {string} door */
+/**
+ * `2.3.1` gives `2.3`.
+ * @param {string} door
+ */
 const floorOf = (door) => door.slice(0, door.lastIndexOf("."));
 /** @param {number} length */
 const range = (length) => Array.from({ length }, (_, index) => index + 1);

@@ -12,7 +12,10 @@ import { programme } from "../programme.js";
 /** @type {Record<string, Record<string, string | undefined>>} */
 const CATALOGUES = {};
 
-/** Loads a language's texts, which the functions below need. The page's language is loaded already. @param {Language} language */
+/**
+ * Loads a language's texts, which the functions below need. The page's language is loaded already.
+ * @param {Language} language
+ */
 export async function loadLanguage(language) {
   const texts = Object.entries((await import(`./${language}.js`)).default);
   CATALOGUES[language] = Object.fromEntries(texts.map(([key, text]) => [key, fillNames(text, language)]));

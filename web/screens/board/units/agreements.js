@@ -50,7 +50,10 @@ export function addAgreement(unit) {
   });
 }
 
-/** Ends an open agreement, or reopens an ended one. @param {Agreement} agreement */
+/**
+ * Ends an open agreement, or reopens an ended one.
+ * @param {Agreement} agreement
+ */
 const toggle = ({ id, ended_on }) =>
   runMutation(async () => {
     if (ended_on) {
@@ -98,7 +101,10 @@ const renderState = ({ ended_on, until }) =>
     ? tag(html`<span class="nowrap">${t("units.ended_on", { day: formatDay(ended_on) })}</span>`, "success")
     : renderFollowUpTag(until, t("units.follow_up_on", { day: formatDate(until, { day: "numeric", month: "short" }) }));
 
-/** Orders the open ones first, by the day to follow them up. @param {Agreement} agreement */
+/**
+ * Orders the open ones first, by the day to follow them up.
+ * @param {Agreement} agreement
+ */
 const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : Date.parse(agreement.until));
 
 /**

@@ -14,7 +14,10 @@ import { renderUndoneLines } from "./undone.js";
 
 /** @typedef {Membership["NeedResponse"]} Need */
 
-/** Loads the units one level down, the greatest need first. Those without members follow by name. @param {string} unit */
+/**
+ * Loads the units one level down, the greatest need first. Those without members follow by name.
+ * @param {string} unit
+ */
 export const loadNeeds = (unit) =>
   createResource(async () => {
     const { items } = await get("/membership/support-needs", { query: { unit } });
@@ -28,7 +31,10 @@ export const unitUrl = (code) => buildUrl(`/units/${code}`);
 /** @param {Need} need */
 const changeOf = (need) => need.members - need.members_a_year_ago;
 
-/** `+3` or `−2` members in a year. @param {Need} need */
+/**
+ * `+3` or `−2` members in a year.
+ * @param {Need} need
+ */
 export const formatChange = (need) => `${changeOf(need) > 0 ? "+" : ""}${formatNumber(changeOf(need))}`;
 
 /** @param {Need} need */
@@ -52,7 +58,10 @@ export function renderReasons(need, kind) {
   return tags.length ? html`<div class="buttons">${tags}</div>` : nothing;
 }
 
-/** Shows the day to follow up an agreement, as a warning once that day has come. @param {string} day */
+/**
+ * Shows the day to follow up an agreement, as a warning once that day has come.
+ * @param {string} day
+ */
 export const renderFollowUpTag = (day, text = formatDay(day)) =>
   tag(html`<span class="nowrap">${text}</span>`, day <= today() ? "warning" : "info");
 

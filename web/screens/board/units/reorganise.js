@@ -34,7 +34,10 @@ async function waitForUnit(code, isChanged) {
 /** @type {(code: string, name: string) => Promise<void>} */
 const setName = (code, name) => patchUnit(code, { name }).then(() => waitForUnit(code, (unit) => unit.name === name));
 
-/** Returns a code that is readable in the unit's public address, and that no other unit has. @param {string} name */
+/**
+ * Returns a code that is readable in the unit's public address, and that no other unit has.
+ * @param {string} name
+ */
 function codeOf(name) {
   const words = name
     .normalize("NFD")
@@ -50,7 +53,10 @@ function codeOf(name) {
  * @param {string} parent
  */
 function create(kind, parent) {
-  /** The same name gets the same code, so that a second attempt is a replay. @type {Map<string, string>} */
+  /**
+   * The same name gets the same code, so that a second attempt is a replay.
+   * @type {Map<string, string>}
+   */
   const codes = new Map();
   return openFormDialog({
     title: t(`reorganise.new_${kind}`),

@@ -9,7 +9,10 @@ import { t } from "../texts/index.js";
 
 /** @typedef {ReturnType<typeof loadUndone>} Undone */
 
-/** Loads what is undone in a unit, and in each unit one level down. @param {string} unit */
+/**
+ * Loads what is undone in a unit, and in each unit one level down.
+ * @param {string} unit
+ */
 export const loadUndone = (unit) =>
   createResource(async () => {
     const { items, missing } = await get("/mail/week/undone", { query: { unit } });

@@ -33,7 +33,10 @@ import { loadUndone, renderUndoneCard } from "./undone.js";
 
 const PURPOSE = storedText("purpose.support");
 
-/** Returns the holders of the unit's own roles, with their contact details. @param {string} unit */
+/**
+ * Returns the holders of the unit's own roles, with their contact details.
+ * @param {string} unit
+ */
 async function getOfficers(unit) {
   const query = { unit, officers: true, own: true, open: true };
   const holders = await getAll("/membership/roles", { query, purpose: PURPOSE });

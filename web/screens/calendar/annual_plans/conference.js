@@ -24,7 +24,10 @@ import { renderYearSteps, yearOf } from "./years.js";
 const LISTS = /** @type {const} */ (["absent", "present"]);
 const INVITED_KINDS = /** @type {const} */ (["district", "branch"]);
 
-/** Caches the units' names for `unitName`, which loads them one by one if this fails. @param {(typeof INVITED_KINDS)[number]} kind */
+/**
+ * Caches the units' names for `unitName`, which loads them one by one if this fails.
+ * @param {(typeof INVITED_KINDS)[number]} kind
+ */
 const loadNames = (kind) => getAll("/membership/units", { query: { kind } }).then(cacheNames, () => {});
 
 /**

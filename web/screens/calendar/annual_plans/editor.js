@@ -15,7 +15,10 @@ import { byStart, canOwnAnnualPlan, renderMonths, touchesYear } from "./entries.
 import { addEntry, changeEntry, setWithdrawn } from "./entry_forms.js";
 import { addressInYear, renderYearSteps, yearOf } from "./years.js";
 
-/** @typedef {Campaign["AnnualPlanWhole"]} PlanWithEntries An annual plan with its entries. */
+/**
+ * An annual plan with its entries.
+ * @typedef {Campaign["AnnualPlanWhole"]} PlanWithEntries
+ */
 
 /** How far ahead of this year a plan can be begun, and how far ahead of its own year a plan can be copied. */
 const MAX_YEARS_AHEAD = 4;

@@ -34,6 +34,9 @@ export const addressInYear = (path, year) => buildUrl(path, inQuery(year));
 const renderYearLink = (year, icon) =>
   isKnown(year) ? button(String(year), currentUrlWith(inQuery(year)), { icon, variant: "tertiary" }) : null;
 
-/** The year, between links to the one before and the one after. @param {number} year */
+/**
+ * The year, between links to the one before and the one after.
+ * @param {number} year
+ */
 export const renderYearSteps = (year) => html`<div class="year-steps">
   ${renderYearLink(year - 1, "chevron-left")}<h2>${year}</h2>${renderYearLink(year + 1, "chevron-right")}</div>`;

@@ -32,7 +32,10 @@ function renderContentFields(fields, { title, material, links = [] }) {
     ${fields.textarea("links", t("activities.template.links"), linkOptions)}`;
 }
 
-/** Each line of `links` has an optional title and then a URL, such as "Slides https://example.org/a". @param {Values} values */
+/**
+ * Each line of `links` has an optional title and then a URL, such as "Slides https://example.org/a".
+ * @param {Values} values
+ */
 function contentOf(values) {
   const lines = values.text("links").split("\n");
   const links = lines

@@ -16,7 +16,10 @@ import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { addTemplate } from "./material.js";
 
-/** `sprakkafe` for "Språkkafé". @param {string} label */
+/**
+ * `sprakkafe` for "Språkkafé".
+ * @param {string} label
+ */
 const wordOf = (label) =>
   (
     label

@@ -38,7 +38,10 @@ async function decide({ id, applicant, unit_name }, decision) {
   });
 }
 
-/** The applicant's name, with links to the records that are `known` or `likely` to be related. @param {Application} application */
+/**
+ * The applicant's name, with links to the records that are `known` or `likely` to be related.
+ * @param {Application} application
+ */
 function renderNameCell({ applicant }) {
   const known = applicant?.known;
   const match =

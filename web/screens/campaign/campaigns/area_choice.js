@@ -7,7 +7,9 @@ import { html, nothing } from "../../../ui/html.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
-/** @param {{area_id: string, campaign_id: string | null}[]} moves A null takes the area out of its campaign. */
+/**
+ * @param {{area_id: string, campaign_id: string | null}[]} moves A null takes the area out of its campaign.
+ */
 async function moveAreas(moves) {
   for (const { area_id, campaign_id } of moves) {
     await patch("/campaign/areas/{area_id}", { path: { area_id }, body: { campaign_id } });

@@ -36,7 +36,10 @@ import {
  * @property {boolean} isLocal Whether the unit on screen is a branch, or a part of one.
  * @property {Campaign["SilentResponse"][]} silent The branches that have members, but no conversations for two weeks.
  */
-/** @typedef {Row & Details} Shown A campaign, with the `progress` of the unit on screen. A goal here is a number of conversations. */
+/**
+ * A campaign, with the `progress` of the unit on screen. A goal here is a number of conversations.
+ * @typedef {Row & Details} Shown
+ */
 /** @typedef {Campaign["CampaignChildResponse"] & {campaign: Row}} Child */
 
 /**

@@ -25,7 +25,10 @@ export async function withProgress(campaign, chosen) {
   return { ...campaign, progress: await get("/campaign/campaigns/{campaign_id}/progress", options) };
 }
 
-/** Starts to load the campaigns, and returns the function that renders them if there are any. @param {string} unit */
+/**
+ * Starts to load the campaigns, and returns the function that renders them if there are any.
+ * @param {string} unit
+ */
 export function createCampaignsCard(unit) {
   const list = createPagedResource(async (cursor) => {
     const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 3, cursor } });

@@ -27,7 +27,10 @@ export function formatCampaignPeriod({ starts_on, ends_on, ended_on }) {
   return last ? `${formatDay(starts_on)} – ${formatDay(last)}` : t("campaigns.from", { day: formatDay(starts_on) });
 }
 
-/** The share of the campaign's days that have passed, while it runs and has a last day. @param {Stored} campaign */
+/**
+ * The share of the campaign's days that have passed, while it runs and has a last day.
+ * @param {Stored} campaign
+ */
 export function paceOf(campaign) {
   if (campaignStage(campaign) !== "open" || !campaign.ends_on) return undefined;
   const since = (/** @type {string} */ day) => Date.parse(day) - Date.parse(campaign.starts_on);

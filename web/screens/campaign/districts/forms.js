@@ -72,7 +72,10 @@ export function openResultsForm(unit) {
   });
 }
 
-/** Rethrows the error, as ValidationError if it lists districts that suggest a file from another election. @param {unknown} error */
+/**
+ * Rethrows the error, as ValidationError if it lists districts that suggest a file from another election.
+ * @param {unknown} error
+ */
 function explainResults(error) {
   const names = error instanceof ApiError ? error.more.districts : undefined;
   if (!Array.isArray(names)) throw error;

@@ -19,7 +19,10 @@ const FIGURES = /** @type {const} */ (["eligible", "voted", "valid", "party"]);
 /** A whole number, perhaps with separators between its thousands. Some programs write 810 as `810.0`. */
 const COUNT = /^(\d+(\.0)?|\d{1,3}([\s,.]\d{3})+)$/;
 
-/** The programme's `elections` has, for each figure, the headers or categories that mean it. @type {Layout} */
+/**
+ * The programme's `elections` has, for each figure, the headers or categories that mean it.
+ * @type {Layout}
+ */
 export const RESULTS = {
   ...BORDERS,
   eligible: { label: t("districts.eligible"), names: elections.eligible, fits: COUNT },
@@ -72,7 +75,10 @@ function readRows(table, branch) {
   });
 }
 
-/** Separates the rows that repeat an earlier row in every respect. @param {Row[]} rows */
+/**
+ * Separates the rows that repeat an earlier row in every respect.
+ * @param {Row[]} rows
+ */
 function splitRepeated(rows) {
   /** @type {Map<string, Row>} */
   const distinct = new Map();
@@ -85,7 +91,10 @@ function splitRepeated(rows) {
   return { distinct: [...distinct.values()], repeated };
 }
 
-/** Returns one row for each district, with all its figures. Throws ValidationError if two rows disagree. @param {Row[]} rows */
+/**
+ * Returns one row for each district, with all its figures. Throws ValidationError if two rows disagree.
+ * @param {Row[]} rows
+ */
 function mergeByDistrict(rows) {
   /** @type {Map<string, Row>} */
   const districts = new Map();
@@ -100,7 +109,10 @@ function mergeByDistrict(rows) {
   return [...districts.values()];
 }
 
-/** A party without votes has no row, but a district without totals has not been counted, and throws ValidationError. @param {Row} district */
+/**
+ * A party without votes has no row, but a district without totals has not been counted, and throws ValidationError.
+ * @param {Row} district
+ */
 function resultOf({ code, name, figures }) {
   const { eligible, voted, valid, party = 0 } = figures;
   const missing = ["voted", "valid"].find((figure) => !(figure in figures));

@@ -16,7 +16,10 @@ import { readFeatures, readText } from "./text_files.js";
 
 const MAX_MEGABYTES = 100;
 
-/** The fields that a column can hold, with the headers that suggest each. @type {Layout} */
+/**
+ * The fields that a column can hold, with the headers that suggest each.
+ * @type {Layout}
+ */
 export const ADDRESSES = Object.fromEntries(
   /** @type {(keyof typeof HEADERS)[]} */ (Object.keys(HEADERS)).map((field) => [
     field,
@@ -24,7 +27,10 @@ export const ADDRESSES = Object.fromEntries(
   ]),
 );
 
-/** The URL of an OpenStreetMap search, from which the officer can export the addresses around the borders. @param {Borders} borders */
+/**
+ * The URL of an OpenStreetMap search, from which the officer can export the addresses around the borders.
+ * @param {Borders} borders
+ */
 export function mapSearchUrl(borders) {
   const [west, south, east, north] = boundsOfBorders(borders);
   const query = `[out:json];nwr["addr:housenumber"](${[south, west, north, east]});out center;`;
@@ -53,7 +59,10 @@ export async function openAddresses(file, remembered) {
   return hasUnknownHeader ? table : tableWithoutHeader(rows);
 }
 
-/** Returns a table with a row for each feature, and a column for each tag. @type {(file: File, remembered: Remembered) => Promise<Table>} */
+/**
+ * Returns a table with a row for each feature, and a column for each tag.
+ * @type {(file: File, remembered: Remembered) => Promise<Table>}
+ */
 async function openGeoJson(file, remembered) {
   const features = await readFeatures(file);
   const isOpenStreetMap = features.some((feature) => tagsOf(feature)["addr:housenumber"]);

@@ -13,7 +13,10 @@
 import { compareTexts } from "../../../texts/formats.js";
 import { UNKNOWN } from "./address_list.js";
 
-/** @typedef {Address & {rows: Address[], key: string}} Entrance The rows of one entrance, with their common address. */
+/**
+ * The rows of one entrance, with their common address.
+ * @typedef {Address & {rows: Address[], key: string}} Entrance
+ */
 
 /** Two points with the same address are different homes if they are further apart than this. */
 const MAX_METRES_APART = 300;
@@ -23,16 +26,25 @@ export const SINGLE_DOOR = "1; 1";
 /** The parts of an address besides its street and number, in the order in which a label has them. */
 const LOCALITY_PARTS = /** @type {const} */ (["town", "village", "other", "postcode"]);
 
-/** Removes spaces, except between two numbers: "4 B" becomes "4B", but "4 1" stays. @param {string} text */
+/**
+ * Removes spaces, except between two numbers: "4 B" becomes "4B", but "4 1" stays.
+ * @param {string} text
+ */
 export const removeSpaces = (text) => text.replace(/(\d)\s+(?=\d)|\s+/g, (_, digit) => (digit ? `${digit} ` : ""));
 
-/** Ignores case and spacing, except between two numbers. @param {string} text */
+/**
+ * Ignores case and spacing, except between two numbers.
+ * @param {string} text
+ */
 export const plain = (text) => removeSpaces(text.toLowerCase());
 
 /** @param {Address} address */
 const keyOf = ({ street, number }) => plain(`${street} ${number}`);
 
-/** A postcode can be written with or without a space. @param {string} part */
+/**
+ * A postcode can be written with or without a space.
+ * @param {string} part
+ */
 const compact = (part) => part.toLowerCase().replaceAll(" ", "");
 
 /** @type {(a: number[], b: number[]) => number} */
@@ -42,7 +54,10 @@ const metresBetween = ([x1, y1], [x2, y2]) =>
 /** @type {(a: Address, b: Address, part: (typeof LOCALITY_PARTS)[number]) => boolean} */
 const hasSame = (a, b, part) => compact(a.locality[part]) === compact(b.locality[part]);
 
-/** Whether two rows with the same street and number can be one entrance. An empty cell agrees with anything. @type {(a: Address, b: Address) => boolean} */
+/**
+ * Whether two rows with the same street and number can be one entrance. An empty cell agrees with anything.
+ * @type {(a: Address, b: Address) => boolean}
+ */
 function agree(a, b) {
   const isSameLocality = LOCALITY_PARTS.every((part) => !a.locality[part] || !b.locality[part] || hasSame(a, b, part));
   const isFarApart = a.point.length > 0 && metresBetween(a.point, b.point) > MAX_METRES_APART;
@@ -54,7 +69,10 @@ function agree(a, b) {
  * @param {Address[]} addresses
  */
 export function groupEntrances(addresses) {
-  /** The entrances so far, by street and number. @type {Map<string, Address[][]>} */
+  /**
+   * The entrances so far, by street and number.
+   * @type {Map<string, Address[][]>}
+   */
   const byKey = new Map();
   for (const address of addresses) {
     const entrances = byKey.get(keyOf(address)) ?? [];
@@ -65,7 +83,10 @@ export function groupEntrances(addresses) {
   return [...byKey.values()].flat();
 }
 
-/** Takes each part of the locality from the first row that has it. @type {(rows: Address[]) => Entrance} */
+/**
+ * Takes each part of the locality from the first row that has it.
+ * @type {(rows: Address[]) => Entrance}
+ */
 function mergeRows(rows) {
   const locality = { ...rows[0].locality };
   for (const part of LOCALITY_PARTS) locality[part] = rows.find((row) => row.locality[part])?.locality[part] ?? "";
@@ -125,7 +146,10 @@ function linesOf(label, rows, isGeoJson) {
   return [isGeoJson ? `${label}; ${UNKNOWN}` : label];
 }
 
-/** Returns each street's entrances, ordered by number. @param {Entrance[]} entrances */
+/**
+ * Returns each street's entrances, ordered by number.
+ * @param {Entrance[]} entrances
+ */
 function groupStreets(entrances) {
   const withTown = entrances.filter(({ locality }) => locality.town);
   const townOfStreet = new Map(withTown.map(({ street, locality }) => [street, locality.town]));

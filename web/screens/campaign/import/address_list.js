@@ -7,7 +7,8 @@ import { t } from "../texts/index.js";
 import { COUNTED } from "./address_words.js";
 
 /**
- * @typedef {object} Listed An entrance of the list.
+ * An entrance of the list.
+ * @typedef {object} Listed
  * @property {number} line The number of its first line, for error messages.
  * @property {Entrance} entrance
  * @property {boolean} isDoubtful Whether it is counted as one door, but looks like several, such as "Storgatan 2-10".

@@ -24,7 +24,10 @@ import { AreaBatch } from "./area_batch.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 import { MappedFile } from "./mapped_file.js";
 
-/** @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Origin The area or election district from which the form is opened. */
+/**
+ * The area or election district from which the form is opened.
+ * @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Origin
+ */
 
 /** What one volunteer reaches in one canvass, from which the form suggests the size of an area. */
 const PER_VOLUNTEER = { doors: 60, addresses: 40, voters: 100 };
@@ -60,13 +63,19 @@ class Draft {
   /** The text of the address list. */
   list = "";
   maxDoors = PER_VOLUNTEER.doors;
-  /** Null until the officer changes it, and `suggestAddresses` applies meanwhile. @type {number | null} */
+  /**
+   * Null until the officer changes it, and `suggestAddresses` applies meanwhile.
+   * @type {number | null}
+   */
   maxAddresses = null;
   /** Whether volunteers are to report each door as a visit, instead of a tally. */
   isByDoor = false;
   /** A line such as "4-10 Main Street" is doubtful. The officer answers whether such lines are "one" door or "unknown", and "" means no answer yet. */
   doubtfulAnswer = "";
-  /** What was left out when the list was filled from a file. @type {Omit<FileContent, "list">} */
+  /**
+   * What was left out when the list was filled from a file.
+   * @type {Omit<FileContent, "list">}
+   */
   leftOut = { streetless: 0, duplicates: 0, differing: [] };
   /** The id of the text area that holds the list. */
   listId = "";
@@ -126,13 +135,19 @@ class Draft {
     return Math.min(PER_VOLUNTEER.addresses, Math.max(MIN_ADDRESSES, byVoters));
   }
 
-  /** The most doors, and the most addresses with unknown doors, that an area may have. @param {Listed[]} listed */
+  /**
+   * The most doors, and the most addresses with unknown doors, that an area may have.
+   * @param {Listed[]} listed
+   */
   size(listed) {
     const addresses = this.maxAddresses ?? this.suggestAddresses(listed);
     return { doors: Math.max(1, this.maxDoors), addresses: Math.max(1, addresses) };
   }
 
-  /** Says which addresses are left out: those without a street, and those that repeat another. @param {Listed[]} listed */
+  /**
+   * Says which addresses are left out: those without a street, and those that repeat another.
+   * @param {Listed[]} listed
+   */
   warnings(listed) {
     const { streetless, duplicates, differing } = this.leftOut;
     const repeatedFlats = listed.reduce((sum, { flats }) => sum + flats.length - new Set(flats).size, 0);

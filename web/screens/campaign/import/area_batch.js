@@ -13,10 +13,16 @@ import { t } from "../texts/index.js";
 import { plain } from "./address_lines.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 
-/** @typedef {{name: string, size: Size, isByDoor: boolean}} Choices What the officer has chosen for all the areas. */
+/**
+ * What the officer has chosen for all the areas.
+ * @typedef {{name: string, size: Size, isByDoor: boolean}} Choices
+ */
 /** @typedef {Pick<Area, "name" | "mode" | "entrances">} AreaBody */
 
-/** Deletes areas. It can be repeated after a failure. @param {string[]} ids */
+/**
+ * Deletes areas. It can be repeated after a failure.
+ * @param {string[]} ids
+ */
 export async function deleteAreas(ids) {
   for (const area_id of ids) {
     await remove("/campaign/areas/{area_id}", { path: { area_id } }).catch((error) => {
@@ -26,7 +32,10 @@ export async function deleteAreas(ids) {
 }
 
 export class AreaBatch {
-  /** The areas that the last attempt may have created. @type {string[]} */
+  /**
+   * The areas that the last attempt may have created.
+   * @type {string[]}
+   */
   #createdIds = [];
 
   /**

@@ -8,14 +8,20 @@
 /** @import { Listed } from "./address_list.js" */
 import { countDoors } from "../floors.js";
 
-/** @typedef {{doors: number, addresses: number}} Size An area's two limits. */
+/**
+ * An area's two limits.
+ * @typedef {{doors: number, addresses: number}} Size
+ */
 
 const MAX_ENTRANCES = 100;
 
 /** @param {Listed} address */
 export const hasUnknownDoors = ({ entrance }) => !entrance.floors;
 
-/** The words of an address without its number. @param {Listed} listed */
+/**
+ * The words of an address without its number.
+ * @param {Listed} listed
+ */
 const streetOf = ({ entrance }) =>
   entrance.label
     .toLowerCase()
@@ -23,7 +29,10 @@ const streetOf = ({ entrance }) =>
     .filter((word) => word.length > 1 && !/\d/.test(word))
     .join(" ");
 
-/** Returns the runs of lines that have the same street. @param {Listed[]} listed */
+/**
+ * Returns the runs of lines that have the same street.
+ * @param {Listed[]} listed
+ */
 function streetsOf(listed) {
   /** @type {Listed[][]} */
   const streets = [];

@@ -24,9 +24,15 @@ const MAX_HEADER = 200;
 export class MappedFile {
   /** @type {Table | null} */
   #table = null;
-  /** The file that was chosen last, while it is opened and afterwards. @type {Promise<Table> | null} */
+  /**
+   * The file that was chosen last, while it is opened and afterwards.
+   * @type {Promise<Table> | null}
+   */
   #opening = null;
-  /** The officer's own choices, by header. @type {Map<string, string>} */
+  /**
+   * The officer's own choices, by header.
+   * @type {Map<string, string>}
+   */
   #answers = new Map();
   #needsMapping = false;
   #isOpening = false;
@@ -116,7 +122,10 @@ export class MappedFile {
     return mappings?.[this.reader.name] ?? [];
   }
 
-  /** Reads the file as it is mapped now, and shows what is wrong. @param {Fields} f */
+  /**
+   * Reads the file as it is mapped now, and shows what is wrong.
+   * @param {Fields} f
+   */
   async #check(f) {
     f.errors.delete("file");
     const content = await this.read().catch((error) => {

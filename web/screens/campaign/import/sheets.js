@@ -9,7 +9,10 @@ import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { readText } from "./text_files.js";
 
-/** @typedef {string[][]} Sheet Rows of trimmed cells. */
+/**
+ * Rows of trimmed cells.
+ * @typedef {string[][]} Sheet
+ */
 
 const MAX_PART_BYTES = 450e6;
 /** Reading pauses after this many rows, so that the page does not freeze. */
@@ -20,7 +23,10 @@ const STRINGS_PATH = "xl/sharedStrings.xml";
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
 // A country's results have millions of cells, which is too many for DOMParser.
-/** Matches an XML element, and captures its attributes and its content. @param {string} tag */
+/**
+ * Matches an XML element, and captures its attributes and its content.
+ * @param {string} tag
+ */
 const element = (tag) => new RegExp(`<(?:\\w+:)?${tag}(\\s[^>]*?)?(?:/>|>(.*?)</(?:\\w+:)?${tag}>)`, "gs");
 const SHARED_STRING = element("si");
 const ROW = element("row");
@@ -30,13 +36,19 @@ const VALUE = element("[tv]");
 /** Nearly every cell is a number, or the number of a shared string. */
 const NUMBER = /^<v>(\d+)<\/v>$/;
 
-/** Decodes `&amp;`, `&#229;` and `&#xE5;`. The added zero makes `xE5` a hexadecimal number. @param {string} text */
+/**
+ * Decodes `&amp;`, `&#229;` and `&#xE5;`. The added zero makes `xE5` a hexadecimal number.
+ * @param {string} text
+ */
 const decodeEntities = (text) =>
   text.replace(/&(#?)(\w+);/g, (entity, numberSign, name) =>
     numberSign ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? entity),
   );
 
-/** Returns the text of a cell or a shared string. @param {string} xml */
+/**
+ * Returns the text of a cell or a shared string.
+ * @param {string} xml
+ */
 function textOf(xml) {
   const digits = NUMBER.exec(xml)?.[1];
   if (digits !== undefined) return digits;
@@ -44,7 +56,10 @@ function textOf(xml) {
   return decodeEntities(pieces.join("")).trim();
 }
 
-/** Returns 1 for the column A, and 27 for AA. In base 36, the letter A is 10. @param {string} letters */
+/**
+ * Returns 1 for the column A, and 27 for AA. In base 36, the letter A is 10.
+ * @param {string} letters
+ */
 const columnNumber = (letters) => [...letters].reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0);
 
 /**
@@ -65,7 +80,10 @@ function readRow(xml, strings) {
   return Array.from(cells, (cell) => cell ?? "");
 }
 
-/** @param {File} file @returns {Promise<Sheet[]>} */
+/**
+ * @param {File} file
+ * @returns {Promise<Sheet[]>}
+ */
 async function fetchWorkbook(file) {
   const { unzipSync } = await import("../../../lib/fflate/browser.js");
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {

@@ -11,10 +11,22 @@ import { t } from "../texts/index.js";
  * @property {RegExp} [fits] Matches the values that the field can have.
  * @property {boolean} [isRepeatable] Whether several columns can hold the field.
  */
-/** @typedef {Record<string, Field>} Layout The fields of one kind of file. */
-/** @typedef {Membership["MappedColumn"][]} Remembered The `field` that the unit has chosen for each `header` of earlier files. */
-/** @typedef {{name: string, field: string, examples: string[]}} Column An empty `field` leaves the column out. */
-/** @typedef {{columns: Column[], rows: Sheet, features?: any[], lacksHeader?: boolean}} Table GeoJSON has a feature for each row. */
+/**
+ * The fields of one kind of file.
+ * @typedef {Record<string, Field>} Layout
+ */
+/**
+ * The `field` that the unit has chosen for each `header` of earlier files.
+ * @typedef {Membership["MappedColumn"][]} Remembered
+ */
+/**
+ * An empty `field` leaves the column out.
+ * @typedef {{name: string, field: string, examples: string[]}} Column
+ */
+/**
+ * GeoJSON has a feature for each row.
+ * @typedef {{columns: Column[], rows: Sheet, features?: any[], lacksHeader?: boolean}} Table
+ */
 
 const MAX_HEADER_ROW = 20;
 const MAX_EXAMPLES = 5;
@@ -23,11 +35,17 @@ const MAX_LISTED = 25;
 /** @param {string} name */
 const plain = (name) => name.toLowerCase().replace(/[\s_.-]/g, "");
 
-/** Returns a test for any of the names, which ignores case and spacing. @param {string[]} names */
+/**
+ * Returns a test for any of the names, which ignores case and spacing.
+ * @param {string[]} names
+ */
 export const isNamed = (names) => (/** @type {string} */ name) =>
   names.some((knownName) => plain(knownName) === plain(name));
 
-/** Lists some distinct values, to say what was found in a file. @param {string[]} values */
+/**
+ * Lists some distinct values, to say what was found in a file.
+ * @param {string[]} values
+ */
 export function listSome(values) {
   const distinct = [...new Set(values)].filter(Boolean);
   if (!distinct.length) return "–";
@@ -105,7 +123,10 @@ export function findTable(sheets, layout, remembered) {
   return { columns: proposeColumns(headers, rows, layout, remembered), rows };
 }
 
-/** A feature's properties. OpenStreetMap's own format has them one level down. @param {any} feature */
+/**
+ * A feature's properties. OpenStreetMap's own format has them one level down.
+ * @param {any} feature
+ */
 export const tagsOf = (feature) => feature?.properties?.tags ?? feature?.properties ?? {};
 
 /**

@@ -69,7 +69,10 @@ export function createPetition(unit) {
   });
 }
 
-/** Once somebody has signed, `online` or on `paper`, the wording is fixed, and only the last day can change. @param {Petition} petition */
+/**
+ * Once somebody has signed, `online` or on `paper`, the wording is fixed, and only the last day can change.
+ * @param {Petition} petition
+ */
 export function changePetition(petition) {
   const isSigned = petition.online + petition.paper > 0;
   return openFormDialog({
@@ -107,7 +110,10 @@ export function closePetition({ id }) {
   });
 }
 
-/** The outcome is mailed to those who signed online, unless their details were deleted after `names_until`. @param {Petition} petition */
+/**
+ * The outcome is mailed to those who signed online, unless their details were deleted after `names_until`.
+ * @param {Petition} petition
+ */
 export function writeOutcome({ id, online, names_until }) {
   const isMailed = online > 0 && today() <= names_until;
   const hint = t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed");

@@ -16,7 +16,10 @@ import { renderSheet, renderSheetPage } from "./sheet.js";
 
 /** @typedef {Membership["ListedSignature"]} Signature */
 
-/** @param {Petition} petition @param {number} named */
+/**
+ * @param {Petition} petition
+ * @param {number} named
+ */
 function renderSummary({ recipient, online, paper }, named) {
   const day = formatDate(Date.now(), { dateStyle: "long" });
   const counts = { count: online + paper, online: formatNumber(online), paper: formatNumber(paper) };

@@ -14,7 +14,10 @@ import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["ConversationResponse"]} Report */
-/** @typedef {Partial<Report> & {unit: string}} Draft A draft with an id corrects that report. */
+/**
+ * A draft with an id corrects that report.
+ * @typedef {Partial<Report> & {unit: string}} Draft
+ */
 /** @typedef {Awaited<ReturnType<typeof fetchChoices>>} Choices */
 
 const ARENAS = /** @type {const} */ ([

@@ -68,7 +68,10 @@ function monthTable(year) {
   });
 }
 
-/** Starts to load the topics of the chosen year, and returns the function that renders them. @param {Context} context */
+/**
+ * Starts to load the topics of the chosen year, and returns the function that renders them.
+ * @param {Context} context
+ */
 export function createYearTopicsView(context) {
   const asked = Number(context.query.get("year"));
   const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();

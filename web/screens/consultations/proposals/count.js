@@ -1,5 +1,8 @@
 /** @import { Unit } from "../../../types.js" */
 import { get } from "../../../api/client.js";
 
-/** Returns how many proposals wait for the unit. @param {Unit} unit */
+/**
+ * Returns how many proposals wait for the unit.
+ * @param {Unit} unit
+ */
 export const count = async (unit) => (await get("/campaign/proposals/waiting", { query: { unit: unit.code } })).count;

@@ -24,7 +24,10 @@ const idsOf = (proposals) => proposals.map(({ id }) => id);
 const renderQuote = (proposals) =>
   html`<ul class="quoted-proposals" tabindex="0">${proposals.map(({ text }) => html`<li>${text}</li>`)}</ul>`;
 
-/** An author or another officer may have deleted a proposal meanwhile. @type {import("../../../ui/errors.js").ErrorFormatter} */
+/**
+ * An author or another officer may have deleted a proposal meanwhile.
+ * @type {import("../../../ui/errors.js").ErrorFormatter}
+ */
 const explain = ({ errors }) => ("ids" in errors ? t("proposals.gone") : undefined);
 
 /** @type {(proposals: Proposal[], kind: "answer" | "decline") => unknown} */
@@ -48,7 +51,10 @@ export function answer(proposals, kind) {
   });
 }
 
-/** Hands the proposals to a higher unit, which is the nearest one at first. @type {(proposals: Proposal[], unit: Unit) => unknown} */
+/**
+ * Hands the proposals to a higher unit, which is the nearest one at first.
+ * @type {(proposals: Proposal[], unit: Unit) => unknown}
+ */
 export function passUp(proposals, unit) {
   const above = createStaticResource(async () => {
     const units = await Promise.all((await getUnit(unit.code)).ancestors.map(getUnit));
@@ -81,7 +87,10 @@ export function include(proposals, unit) {
     const all = await getAll("/campaign/consultations", { query: { unit: unit.code, status: "draft" } });
     return all.filter((draft) => draft.unit === unit.code).map((draft) => ({ value: draft.id, label: draft.question }));
   });
-  /** Until the officer chooses, the first draft is used, or a new one if there is none. @type {string | undefined} */
+  /**
+   * Until the officer chooses, the first draft is used, or a new one if there is none.
+   * @type {string | undefined}
+   */
   let chosenId;
   const draftId = () => chosenId || drafts.value?.[0]?.value || newDraftId;
   const isNewDraft = () => draftId() === newDraftId;
@@ -123,10 +132,16 @@ export function include(proposals, unit) {
   return openDialog(t("proposals.include"), (close) => renderResource(drafts, () => form.render(close)));
 }
 
-/** Marks proposals as duplicates of an original. Null makes them separate again. @type {(ids: string[], original_id: string | null) => Promise<unknown>} */
+/**
+ * Marks proposals as duplicates of an original. Null makes them separate again.
+ * @type {(ids: string[], original_id: string | null) => Promise<unknown>}
+ */
 const setOriginal = (ids, original_id) => post("/campaign/proposals/join", { body: { ids, original_id } });
 
-/** Makes one of the proposals the original, and the others its duplicates. @param {Proposal[]} proposals */
+/**
+ * Makes one of the proposals the original, and the others its duplicates.
+ * @param {Proposal[]} proposals
+ */
 export function join(proposals) {
   const choices = proposals.map(({ id, text }) => ({ value: id, label: text }));
   const options = { value: choices[0]?.value, hint: t("proposals.join.hint") };
@@ -142,7 +157,10 @@ export function join(proposals) {
   });
 }
 
-/** Releases all duplicates of an original. @param {Proposal} proposal */
+/**
+ * Releases all duplicates of an original.
+ * @param {Proposal} proposal
+ */
 export const separate = ({ id, duplicates }) =>
   runMutation(async () => {
     await setOriginal([id], null);

@@ -20,10 +20,16 @@ import { answer, chooseProposalTopic, deleteProposals, include, join, passUp, se
 const VIEWS = /** @type {const} */ (["waiting", "handled"]);
 const MAX_SELECTED = 100;
 
-/** The key changes when a proposal is put in a draft, which unticks its row. @param {Proposal} proposal */
+/**
+ * The key changes when a proposal is put in a draft, which unticks its row.
+ * @param {Proposal} proposal
+ */
 const keyOf = ({ id, status }) => `${id}-${status}`;
 
-/** Returns the buttons for the four outcomes. @type {(proposals: Proposal[], unit: Unit) => Content[]} */
+/**
+ * Returns the buttons for the four outcomes.
+ * @type {(proposals: Proposal[], unit: Unit) => Content[]}
+ */
 const renderOutcomeButtons = (proposals, unit) => [
   button(t("proposals.include"), () => include(proposals, unit), { icon: "megaphone" }),
   unit.code !== PARTY ? button(t("proposals.pass"), () => passUp(proposals, unit), { icon: "arrow-up" }) : nothing,
@@ -51,7 +57,10 @@ function renderRowMenu(proposal, unit) {
   return moreMenu(entries, proposalExcerpt(proposal));
 }
 
-/** A proposal from the doors arrives without a topic. @type {(proposal: Proposal, unit: Unit) => Content} */
+/**
+ * A proposal from the doors arrives without a topic.
+ * @type {(proposal: Proposal, unit: Unit) => Content}
+ */
 function renderTopicCell(proposal, unit) {
   if (proposal.topic || proposal.to_unit !== unit.code) return capitalise(topicName(proposal.topic));
   return button(t("proposals.choose_topic"), () => chooseProposalTopic(proposal), {

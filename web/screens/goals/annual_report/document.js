@@ -50,14 +50,20 @@ const renderHeadline = (goal) => html`<div data-goal=${goal.key}>
   <p class="large">${renderResult(goal)}</p>
   ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${renderGoalOutcome(goal)}</div>`;
 
-/** Says how many of the branches have reported anything, and how many each kind of data. @param {AnnualReport} report */
+/**
+ * Says how many of the branches have reported anything, and how many each kind of data.
+ * @param {AnnualReport} report
+ */
 function renderCoverage({ coverage: { branches, anything, ...kinds } }) {
   if (branches < 2) return nothing;
   return html`<li><b>${t("annual_report.coverage", { part: anything, whole: branches })}</b>
     ${anything ? t("annual_report.coverage_kinds", kinds) : nothing}</li>`;
 }
 
-/** What a user must know before trusting the numbers. @param {AnnualReport} report */
+/**
+ * What a user must know before trusting the numbers.
+ * @param {AnnualReport} report
+ */
 function renderNotes(report) {
   const imported = report.goals.find(({ counts }) => counts === "recruited")?.split.import;
   const texts = [
@@ -129,7 +135,10 @@ function renderPanel(report) {
   return renderSection(t("goals.chapter.panel"), content);
 }
 
-/** Says how many of a level's units have fulfilled a commitment. The cell is empty if the level lacks it. @param {Metrics["CommitmentLevel"] | undefined} level */
+/**
+ * Says how many of a level's units have fulfilled a commitment. The cell is empty if the level lacks it.
+ * @param {Metrics["CommitmentLevel"] | undefined} level
+ */
 function renderFulfilment(level) {
   if (!level) return "";
   if (!level.fulfilled) return renderNotReported();
@@ -174,7 +183,10 @@ const renderBody = (report) => html`
   ${renderChapter(report, "education")}${renderPanel(report)}${renderChapter(report, "organisation")}${renderCommitmentsSection(report)}
   ${renderUnitsBelow(report)}`;
 
-/** `belowHeader` is what the screen adds above the numbers. @type {(report: AnnualReport, belowHeader: Content) => Content} */
+/**
+ * `belowHeader` is what the screen adds above the numbers.
+ * @type {(report: AnnualReport, belowHeader: Content) => Content}
+ */
 export function renderReportDocument(report, belowHeader) {
   const unit = report.name;
   const year = report.year;

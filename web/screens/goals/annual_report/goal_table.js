@@ -24,7 +24,10 @@ import { html, nothing } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
 import { hasResult, partOf, renderNameWithMeaning, renderSoft, renderTable } from "./tables.js";
 
-/** Says why a goal has no result. @param {Goal} goal */
+/**
+ * Says why a goal has no result.
+ * @param {Goal} goal
+ */
 function missingResult(goal) {
   if (goal.status === "not_reported") return t("annual_report.not_reported");
   if (goal.status === "not_measured") return t("goals.state.not_measured");
@@ -33,13 +36,19 @@ function missingResult(goal) {
   return t(isSurvey ? "goals.too_few_answers" : "annual_report.nobody_due");
 }
 
-/** A target that has no result beside it, written as `27` or `at most 27`. @param {Goal} goal */
+/**
+ * A target that has no result beside it, written as `27` or `at most 27`.
+ * @param {Goal} goal
+ */
 function loneTarget(goal) {
   const target = formatValue(goal, goal.target);
   return goal.kind === "ceiling" ? t("goals.at_most", { target }) : target;
 }
 
-/** A goal's result and target. @param {Goal} goal */
+/**
+ * A goal's result and target.
+ * @param {Goal} goal
+ */
 export function renderResult(goal) {
   const notes = html`${renderOwnTargetNote(goal)}${renderCarriedNote(goal.carried_from)}`;
   if (hasResult(goal)) return html`${renderFigure(goal)}${notes}`;
@@ -48,7 +57,10 @@ export function renderResult(goal) {
   return html`${renderSoft(missingResult(goal))}${target}`;
 }
 
-/** The numbers behind a share. A survey has its answers and margin of error. @param {Goal} goal */
+/**
+ * The numbers behind a share. A survey has its answers and margin of error.
+ * @param {Goal} goal
+ */
 function renderShareDetails(goal) {
   const { wave } = goal;
   if (!wave?.answers) return renderDeadlineDetails(goal);
@@ -71,11 +83,17 @@ function renderDeadlineDetails({ counts, value, split }) {
     <small>${t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) })}</small>`;
 }
 
-/** A goal without a result is neither met nor missed. @param {Goal} goal */
+/**
+ * A goal without a result is neither met nor missed.
+ * @param {Goal} goal
+ */
 export const renderGoalOutcome = ({ status, value, target, provisional }) =>
   status === "not_reported" || value === null ? "" : renderGoalStatusTag({ status, value, target, provisional });
 
-/** The unit's own target, if the result is compared with another. @param {Goal} goal */
+/**
+ * The unit's own target, if the result is compared with another.
+ * @param {Goal} goal
+ */
 const renderOwnTarget = (goal) =>
   goal.local_target && !isJudgedByOwnTarget(goal)
     ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${renderCarriedNote(goal.local_carried_from)}`
@@ -100,7 +118,10 @@ export const renderGoalTable = (goals) =>
     "goals",
   );
 
-/** Lists a goal's parts, such as "Conversations: door 120 · phone 30". @param {Goal} goal */
+/**
+ * Lists a goal's parts, such as "Conversations: door 120 · phone 30".
+ * @param {Goal} goal
+ */
 export function renderPartsSentence({ name, counts, kind, split, part_names }) {
   // "In person" is the sum of other arenas.
   const parts = Object.entries(split).filter(([key]) => key !== "in_person");

@@ -44,14 +44,20 @@ export function renderPeriodMenu(earliest, chosen, year) {
 const renderResultOfYear = (goal) =>
   goal ? html`${renderResult(goal)}${renderLapseNote(goal)}<div>${renderGoalOutcome(goal)}</div>` : "";
 
-/** Only what is counted anew each year has a sum. @param {Goal[]} years */
+/**
+ * Only what is counted anew each year has a sum.
+ * @param {Goal[]} years
+ */
 function renderSum(years) {
   const reported = years.filter(({ kind, value }) => ["flow", "ceiling"].includes(kind) && value !== null);
   const sum = reported.reduce((total, { value }) => total + (value ?? 0), 0);
   return reported[0] ? html`<b>${formatValue(reported[0], sum)}</b>` : "";
 }
 
-/** Each goal in each year, and the heading for the last year's details. @param {AnnualReport} report */
+/**
+ * Each goal in each year, and the heading for the last year's details.
+ * @param {AnnualReport} report
+ */
 export function renderWholePeriod(report) {
   const { first_year, year, earlier_goals, goals } = report;
   if (first_year === year) return nothing;

@@ -81,7 +81,10 @@ export const renderFigureTable = ({ figures, year }, keys) =>
     "figures",
   );
 
-/** The goals that the report follows over time and by unit. @param {AnnualReport} report */
+/**
+ * The goals that the report follows over time and by unit.
+ * @param {AnnualReport} report
+ */
 export const keyFigures = ({ key_figures, goals }) =>
   key_figures.flatMap((key) => goals.filter((goal) => goal.key === key));
 

@@ -23,7 +23,10 @@ const BASES = /** @type {const} */ (["members", "population", "even"]);
 /** @param {number | null} value */
 const count = (value) => (value === null ? "" : formatNumber(value));
 
-/** A target, with a note if it was carried over from an earlier year. @type {(target: number | null, year: number | null) => Content} */
+/**
+ * A target, with a note if it was carried over from an earlier year.
+ * @type {(target: number | null, year: number | null) => Content}
+ */
 const renderMarked = (target, year) => (year ? html`${count(target)}${renderCarriedNote(year)}` : count(target));
 
 /**
@@ -98,7 +101,10 @@ function renderDirectMembers({ children }, members) {
   return html`<p class="ds-alert" data-color="info">${t("targets.direct_members", { count: direct, members })}</p>`;
 }
 
-/** Says whether the parts add up to the target. @param {number} remainder */
+/**
+ * Says whether the parts add up to the target.
+ * @param {number} remainder
+ */
 export function describeRemainder(remainder) {
   if (!remainder) return t("targets.divided");
   return t(remainder > 0 ? "targets.left" : "targets.over", { rest: formatNumber(Math.abs(remainder)) });
@@ -108,7 +114,10 @@ export function describeRemainder(remainder) {
 const renderRemainderTag = (remainder) =>
   tag(describeRemainder(remainder), remainder ? (remainder > 0 ? "warning" : "danger") : "success");
 
-/** A breakdown by members misleads while some of them are missing. @param {Metrics["RegisterResponse"]} register */
+/**
+ * A breakdown by members misleads while some of them are missing.
+ * @param {Metrics["RegisterResponse"]} register
+ */
 function renderRegisterWarning({ members, branches, branches_without_members: count }) {
   if (members && !count) return nothing;
   const text = members ? t("targets.incomplete", { count, branches }) : t("targets.no_members");
@@ -116,7 +125,10 @@ function renderRegisterWarning({ members, branches, branches_without_members: co
 }
 
 class Editor {
-  /** Why the last preview or save was refused. @type {Content} */
+  /**
+   * Why the last preview or save was refused.
+   * @type {Content}
+   */
   #problem = null;
 
   /**
@@ -156,7 +168,10 @@ class Editor {
     await runMutation(async () => ({ successMessage: t("targets.broken_down"), undo: await this.draft.save(stored) }));
   }
 
-  /** The sum and the buttons, which stay in sight above a long list. @param {Breakdown} stored */
+  /**
+   * The sum and the buttons, which stay in sight above a long list.
+   * @param {Breakdown} stored
+   */
   #renderBar(stored) {
     const { draft } = this;
     const { basis } = draft;

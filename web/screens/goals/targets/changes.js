@@ -15,7 +15,10 @@ export const MAX_TARGET = 1_000_000_000;
 /** @param {Target} goal */
 export const maxOf = (goal) => (isShare(goal) ? 100 : MAX_TARGET);
 
-/** The target that somebody has set, and not a default. @param {Target} goal */
+/**
+ * The target that somebody has set, and not a default.
+ * @param {Target} goal
+ */
 export const assigned = (goal) => (goal.target_from === "set" || goal.carried_from ? goal.target : null);
 
 /**
@@ -43,7 +46,10 @@ export function fromField(values, name, goal, before) {
   return isShare(goal) ? entered / 100 : entered;
 }
 
-/** The baseline that somebody has set, and not a default. @param {Target} goal */
+/**
+ * The baseline that somebody has set, and not a default.
+ * @param {Target} goal
+ */
 export function ownBaseline({ baseline: value, baseline_source: source }) {
   return value === null || source === null || ["programme", "first_wave"].includes(source) ? null : { value, source };
 }

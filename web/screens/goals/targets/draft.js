@@ -10,10 +10,16 @@ import { MAX_TARGET } from "./changes.js";
 
 export const ADDRESS = "/metrics/targets/{key}/{year}/{unit}/break-down";
 
-/** Returns the parts that have a target. @param {{unit: string, target: number | null}[]} parts */
+/**
+ * Returns the parts that have a target.
+ * @param {{unit: string, target: number | null}[]} parts
+ */
 const withTargets = (parts) => parts.flatMap(({ unit, target }) => (target === null ? [] : [{ unit, target }]));
 
-/** Returns null for an empty text, and NaN for one that is no target. @param {string} text */
+/**
+ * Returns null for an empty text, and NaN for one that is no target.
+ * @param {string} text
+ */
 function parse(text) {
   const digits = text.replace(/\s/g, "");
   if (!digits) return null;
@@ -21,11 +27,20 @@ function parse(text) {
 }
 
 export class Draft {
-  /** What the user has typed, by unit. @type {Map<string, string>} */
+  /**
+   * What the user has typed, by unit.
+   * @type {Map<string, string>}
+   */
   typed = new Map();
-  /** The proposed targets, by unit. @type {Map<string, number | null> | undefined} */
+  /**
+   * The proposed targets, by unit.
+   * @type {Map<string, number | null> | undefined}
+   */
   #proposed;
-  /** What the proposal is divided by. @type {Basis | undefined} */
+  /**
+   * What the proposal is divided by.
+   * @type {Basis | undefined}
+   */
   basis;
   #latest = 0;
 
@@ -52,7 +67,10 @@ export class Draft {
   /** @param {Breakdown} stored */
   remainder = ({ target, children }) => children.reduce((rest, part) => rest - (this.targetOf(part) || 0), target ?? 0);
 
-  /** Divides what the typed targets leave among the other units. @param {Basis} by */
+  /**
+   * Divides what the typed targets leave among the other units.
+   * @param {Basis} by
+   */
   async propose(by) {
     const attempt = ++this.#latest;
     const fixed = [...this.typed].map(([unit, text]) => ({ unit, target: parse(text) || 0 }));
@@ -69,7 +87,10 @@ export class Draft {
     this.basis = undefined;
   }
 
-  /** Stores exactly what is shown, and returns the function that takes it back. @param {Breakdown} stored */
+  /**
+   * Stores exactly what is shown, and returns the function that takes it back.
+   * @param {Breakdown} stored
+   */
   async save({ children }) {
     const { path } = this;
     const parts = withTargets(children.map((part) => ({ unit: part.unit, target: this.targetOf(part) })));

@@ -29,10 +29,16 @@ import { renderOriginNote } from "./origin.js";
 
 /** @typedef {"target" | "local_target"} Column */
 
-/** Whether a goal's target is decided each year. The other goals are folded away. @param {Target} goal */
+/**
+ * Whether a goal's target is decided each year. The other goals are folded away.
+ * @param {Target} goal
+ */
 const isYearly = ({ key, divisible }) => divisible || programme.goals[key]?.must_grow || programme.goals[key]?.main;
 
-/** A goal's name, and how its target is meant. @param {Target} goal */
+/**
+ * A goal's name, and how its target is meant.
+ * @param {Target} goal
+ */
 function labelOf(goal) {
   const label = goalName(goal.key);
   if (isShare(goal)) return t("targets.in_per_cent", { label });
@@ -54,7 +60,10 @@ function startValue(goal, column) {
   return isStatedByProgramme ? goal.target : assigned(goal);
 }
 
-/** Says how much is left of the target above, if a target was refused as too large. @param {{more: Record<string, unknown>}} error */
+/**
+ * Says how much is left of the target above, if a target was refused as too large.
+ * @param {{more: Record<string, unknown>}} error
+ */
 const explain = ({ more: { goal, left } }) =>
   typeof left === "number"
     ? t("targets.too_large", { goal: goalName(String(goal)), rest: formatNumber(left) })
@@ -125,7 +134,10 @@ export class TargetForm {
       aria-describedby=${field.describedBy}>${field.error}`;
   }
 
-  /** The link to a target's breakdown. Once that has begun, the link says how much is left to divide. @param {Target} goal */
+  /**
+   * The link to a target's breakdown. Once that has begun, the link says how much is left to divide.
+   * @param {Target} goal
+   */
   #renderDivision({ key, divisible, target, broken_down, remainder, parts_carried_from }) {
     if (!divisible || !(target || broken_down)) return nothing;
     const state = broken_down ? describeRemainder(remainder ?? 0) : null;
@@ -138,7 +150,10 @@ export class TargetForm {
     return html`${link}${renderCarriedNote(parts_carried_from)}`;
   }
 
-  /** Says that a target is carried over. An officer who can assign it also sees where a default comes from. @param {Target} goal */
+  /**
+   * Says that a target is carried over. An officer who can assign it also sees where a default comes from.
+   * @param {Target} goal
+   */
   #renderNotes(goal) {
     const hasNone = !goal.target && programme.goals[goal.key]?.years_without_target.includes(this.period.year);
     if (hasNone) return html`<small class="detail">${t("targets.year_without")}</small>`;
@@ -175,7 +190,9 @@ export class TargetForm {
       <tbody>${goals.map(renderRow)}</tbody></table>`;
   }
 
-  /** @param {Fields | null} fields Null renders the tables for reading only. */
+  /**
+   * @param {Fields | null} fields Null renders the tables for reading only.
+   */
   #renderTables(fields) {
     const others = this.#goals.filter((goal) => !isYearly(goal));
     const hasError = others.some((goal) => this.columns.some((column) => fields?.errors.has(fieldName(goal, column))));

@@ -43,7 +43,10 @@ async function getBoth({ first, second }, unit) {
 /** @param {Pair} pair */
 const listAgain = (pair) => post("/membership/duplicates/dismiss/void", { body: pair });
 
-/** Records that the members are two people. @param {Pair} pair */
+/**
+ * Records that the members are two people.
+ * @param {Pair} pair
+ */
 export const dismiss = ({ first, second }) =>
   runMutation(async () => {
     await post("/membership/duplicates/dismiss", { body: { first, second } });
@@ -106,7 +109,10 @@ function renderWarnings(kept, dropped) {
   );
 }
 
-/** Returns why the members cannot be merged, if they cannot. @param {Member[]} members */
+/**
+ * Returns why the members cannot be merged, if they cannot.
+ * @param {Member[]} members
+ */
 function obstacle(members) {
   if (!members.length) return t("duplicates.unlisted");
   if (members[0]?.id === members[1]?.id) return t("duplicates.same_record");
@@ -123,9 +129,15 @@ function obstacle(members) {
  */
 export async function compareAndMerge(firstId, secondId, unit) {
   const members = createStaticResource(() => getBoth({ first: firstId, second: secondId }, unit));
-  /** The record that the user has chosen to keep, or else the first suggestion. @type {string | undefined} */
+  /**
+   * The record that the user has chosen to keep, or else the first suggestion.
+   * @type {string | undefined}
+   */
   let keptId;
-  /** Undefined until a merge has succeeded. @type {string | undefined} */
+  /**
+   * Undefined until a merge has succeeded.
+   * @type {string | undefined}
+   */
   let remainingId;
 
   /** Call this only once the members have loaded without an `obstacle`. */

@@ -45,7 +45,10 @@ function createSkippedView(unit, list, count) {
     });
 }
 
-/** Loads when the lapsed members were last reminded, and returns the function that says so. @param {Unit} unit */
+/**
+ * Loads when the lapsed members were last reminded, and returns the function that says so.
+ * @param {Unit} unit
+ */
 function createLastReminderView(unit) {
   const reminders = createStaticResource(() => previewReminder(unit));
   return () =>
@@ -105,7 +108,10 @@ function undo({ id, ended }) {
   });
 }
 
-/** Says, for example, that 40 of 50 memberships are ended, or that 30 of those 40 are restored. @param {Ending} ending */
+/**
+ * Says, for example, that 40 of 50 memberships are ended, or that 30 of those 40 are restored.
+ * @param {Ending} ending
+ */
 function renderProgress(ending) {
   const { status, count, ended, restored, started_at } = ending;
   const isUndo = status === "undoing" || status === "undone";

@@ -94,7 +94,10 @@ function renderMissingBar(checked, selected) {
   return html`<div class="buttons list-actions ${count ? "chosen" : ""}">${content}</div>`;
 }
 
-/** Links from "unpaid" to "due", which has most of the payments to record in January. @param {number | undefined} count */
+/**
+ * Links from "unpaid" to "due", which has most of the payments to record in January.
+ * @param {number | undefined} count
+ */
 const renderDueLink = (count) =>
   count ? html`<p>${countLink(count, currentUrlWith({ list: "due" }), t("fees.due", { count }))}</p>` : nothing;
 
@@ -120,7 +123,10 @@ function renderFeeListMenu(current, counts, isRegistrar) {
   return listMenu(t("shell.list"), entries);
 }
 
-/** Explains a list in which payments are recorded, if it needs that. @param {ListName} name */
+/**
+ * Explains a list in which payments are recorded, if it needs that.
+ * @param {ListName} name
+ */
 function explanationOf(name) {
   if (name === "never_paid") return t("fees.never_paid_about");
   const count = programme.fees.grace_days;

@@ -29,7 +29,10 @@ let chosenPaidUntil = `${addDays(today(), NOVEMBER_AND_DECEMBER_DAYS).slice(0, 4
  */
 async function savePayment(member, day) {
   const { id, name, paid_until: before, revision } = member;
-  /** The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`. @param {Membership["FeeRequest"]} body */
+  /**
+   * The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`.
+   * @param {Membership["FeeRequest"]} body
+   */
   const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
   const saved = await set({ paid_until: day, revision });
   const successMessage = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });

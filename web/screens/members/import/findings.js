@@ -20,7 +20,10 @@ import { pathOf } from "./imports.js";
 import { createRowsTable, loadRows, rowLabel } from "./rows.js";
 
 /** @typedef {Membership["ImportFinding"]} Finding */
-/** @typedef {{show: Show, back: () => void}} Preview `show` displays a new preview, and `back` returns to the choice of columns. */
+/**
+ * `show` displays a new preview, and `back` returns to the choice of columns.
+ * @typedef {{show: Show, back: () => void}} Preview
+ */
 
 /** @type {Record<string, IconName>} */
 const ICONS = {
@@ -76,7 +79,10 @@ function createAboutQuestionView(upload, finding) {
   return () => html`${sentences.join(". ")}. ${finding.about} ${link}${renderConsequences(finding)}`;
 }
 
-/** Says what the chosen answer means. While the question is open, it explains the first few choices that differ. @param {Finding} finding */
+/**
+ * Says what the chosen answer means. While the question is open, it explains the first few choices that differ.
+ * @param {Finding} finding
+ */
 function renderConsequences({ choices, answer, is_open: isOpen }) {
   const distinct = choices.filter((choice, n) => choice.consequence !== choices[n - 1]?.consequence);
   const shown = isOpen ? distinct.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);

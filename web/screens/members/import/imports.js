@@ -48,7 +48,10 @@ export function renderCancelButton(upload) {
 export const renderProgressBar = (label, share) =>
   html`<div role="progressbar" aria-label=${label} aria-valuenow=${Math.floor(share * 100)}>${bar(share)}</div>`;
 
-/** Says why the import failed. The service's English sentence has the details. @param {Import} upload */
+/**
+ * Says why the import failed. The service's English sentence has the details.
+ * @param {Import} upload
+ */
 export const renderProblemAlert = ({ problem }) =>
   problem
     ? html`<div class="ds-alert" data-color=${problem.kind === "sheet" ? "info" : "danger"} role="alert">

@@ -43,7 +43,10 @@ function renderRejectedNotice(upload) {
 const renderManyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="danger">
   ${t("import.ends_many", { ended: formatNumber(counts.ended), members: formatNumber(members) })}</p>`;
 
-/** Applies the import after a confirmation. If it ends many memberships, the user must type how many. @param {Import} upload */
+/**
+ * Applies the import after a confirmation. If it ends many memberships, the user must type how many.
+ * @param {Import} upload
+ */
 async function apply(upload) {
   const title = t("import.apply_title");
   const action = t("import.apply");
@@ -62,7 +65,10 @@ async function apply(upload) {
   });
 }
 
-/** The page's heading says how much of the file can be imported, and has the button. @param {Import} upload */
+/**
+ * The page's heading says how much of the file can be imported, and has the button.
+ * @param {Import} upload
+ */
 export function previewHeading(upload) {
   const { created, changed, ended, rejected } = upload.counts;
   const count = created + changed + ended;
@@ -98,7 +104,10 @@ export function createPreviewStep(upload, show, back) {
     <div class="buttons">${columns}${renderCancelButton(upload)}</div>${renderRows()}`;
 }
 
-/** Returns the function that renders what an import did, also one that stopped halfway. @param {Import} upload */
+/**
+ * Returns the function that renders what an import did, also one that stopped halfway.
+ * @param {Import} upload
+ */
 export function createResultStep(upload) {
   const renderFindings = createFindingCards(upload);
   const renderRows = createRowsCard(upload);

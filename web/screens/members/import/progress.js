@@ -44,7 +44,10 @@ export function createFailedStep(upload, show) {
     );
 }
 
-/** An import that is discarded, only partly uploaded, or waiting for another person. @param {Import} upload */
+/**
+ * An import that is discarded, only partly uploaded, or waiting for another person.
+ * @param {Import} upload
+ */
 export function renderStoppedStep(upload) {
   const isCancelled = upload.status === "cancelled";
   const reason = isCancelled ? "import.discarded" : upload.is_mine ? "import.interrupted" : "import.not_mine";

@@ -92,7 +92,10 @@ export function createRowsTable(upload, filter, label, total, field = null) {
     renderResource(list, ({ items, next }) => table.render(items, { total, loadMore: next ? list.refetch : null }));
 }
 
-/** Starts to load the rows of the chosen tab, and returns the function that renders them. @param {Import} upload */
+/**
+ * Starts to load the rows of the chosen tab, and returns the function that renders them.
+ * @param {Import} upload
+ */
 export function createRowsCard(upload) {
   const { counts } = upload;
   const byPriority = /** @type {const} */ (["ended", "rejected", ...STATUSES]);

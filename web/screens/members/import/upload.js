@@ -78,7 +78,10 @@ async function send(file, target, onProgress) {
 
 /** @param {Parameters<typeof send>[1]} target */
 function uploadForm(target) {
-  /** How much of the file is sent, from 0 to 1, or null while no upload is running. @type {number | null} */
+  /**
+   * How much of the file is sent, from 0 to 1, or null while no upload is running.
+   * @type {number | null}
+   */
   let share = null;
   /** @param {number | null} value */
   const showProgress = (value) => {

@@ -35,7 +35,10 @@ export function renderHeldRolesCard(member, scopes, unit) {
   return card({ title: t("person.held_roles"), actions }, entries.length ? itemList(entries) : none);
 }
 
-/** Starts to load a member's courses, and returns the function that renders them. @param {string} id */
+/**
+ * Starts to load a member's courses, and returns the function that renders them.
+ * @param {string} id
+ */
 export function createCoursesCard(id) {
   const response = createResource(() =>
     get("/training/members/{member_id}/courses", { path: { member_id: id } }).catch((error) => {

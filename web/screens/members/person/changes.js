@@ -26,7 +26,10 @@ export async function saveChanges({ revision }, before, after, send) {
   return { successMessage: t("person.saved"), undo: () => send({ ...earlier, revision: saved.revision }) };
 }
 
-/** The details as the form shows them. @type {(contact: Contact) => Contact} */
+/**
+ * The details as the form shows them.
+ * @type {(contact: Contact) => Contact}
+ */
 export const shownContact = ({ name, phone, email }) => ({ name, email, phone: phone && formatPhone(phone) });
 
 /** @type {(fields: Fields, contact: Contact, emailHint?: string) => unknown} */

@@ -32,7 +32,10 @@ let isNumberShown = false;
 const patcherOf = (member) => (body) =>
   patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose: PERSON_PURPOSES.change });
 
-/** The number stays off the screen until it is asked for, since others may be looking. @param {string} number */
+/**
+ * The number stays off the screen until it is asked for, since others may be looking.
+ * @param {string} number
+ */
 function renderPersonalNumber(number) {
   const toggle = () => {
     isNumberShown = !isNumberShown;
@@ -42,7 +45,10 @@ function renderPersonalNumber(number) {
   return html`${isNumberShown ? `${formatPersonalNumber(number)} ` : nothing}${renderTextButton(label, toggle, t("person.personal_number"))}`;
 }
 
-/** Officers and imports may register a child, so the page reminds them of the guardian. @param {Personal["birth_date"]} born */
+/**
+ * Officers and imports may register a child, so the page reminds them of the guardian.
+ * @param {Personal["birth_date"]} born
+ */
 function minimumAgeWarning(born) {
   const age = programme.minimum_age;
   const latestBirth = `${Number(today().slice(0, 4)) - age}${today().slice(4)}`;

@@ -11,7 +11,10 @@ import { renderStepList, renderTextButton } from "./layout.js";
 
 const NEW_MEMBER_DAYS = 366;
 
-/** `meanwhile` is what a step says until it is done, such as its due date. @type {(title: string, doneOn: string | null | undefined, meanwhile?: string | null) => Step} */
+/**
+ * `meanwhile` is what a step says until it is done, such as its due date.
+ * @type {(title: string, doneOn: string | null | undefined, meanwhile?: string | null) => Step}
+ */
 export const step = (title, doneOn, meanwhile) => ({
   title,
   isDone: Boolean(doneOn),
@@ -54,7 +57,10 @@ export function renderJourneySteps(journey, member, scopes, unit) {
     withInvitation(step(t("person.first_activity"), journey.first_activity_on), inviteToActivity, mayInvite),
     step(t("calls.task"), journey.first_task_on),
   ];
-  /** "Not yet" would be wrong for a former member, and for a member whose past is unknown. @param {Step} journeyStep */
+  /**
+   * "Not yet" would be wrong for a former member, and for a member whose past is unknown.
+   * @param {Step} journeyStep
+   */
   const aboutOf = ({ isDone, about }) => {
     if (member.left_on && !isDone) return "–";
     if (journey.has_unknown_past && about === t("person.not_yet")) return t("person.unknown");

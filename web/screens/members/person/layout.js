@@ -23,7 +23,10 @@ export const PERSON_PURPOSES = {
   merge: storedText("purpose.duplicate_search"),
 };
 
-/** Both scopes are tested, because a token does not list a scope that another of its scopes implies. @param {string[]} scopes */
+/**
+ * Both scopes are tested, because a token does not list a scope that another of its scopes implies.
+ * @param {string[]} scopes
+ */
 export const mayChange = (scopes) => scopes.includes("membership:welcome") || scopes.includes("membership:write");
 
 /** @param {{name: string | null}} person */

@@ -106,7 +106,10 @@ export const end = (member) =>
     },
   });
 
-/** Voids a departure that was a mistake, so that the same membership continues. @type {(member: Member, leftOn: string) => unknown} */
+/**
+ * Voids a departure that was a mistake, so that the same membership continues.
+ * @type {(member: Member, leftOn: string) => unknown}
+ */
 export function restore(member, leftOn) {
   const message = t("person.restore_consequence", { name: personName(member), day: formatDay(leftOn) });
   const confirmLabel = t("person.restore");
@@ -118,7 +121,10 @@ export function restore(member, leftOn) {
   return confirmAndMutate({ title: confirmLabel, message, confirmLabel, isDestructive: false }, change);
 }
 
-/** Starts a new membership for a former member. @type {(member: Member, session: Session, leftOn: string) => unknown} */
+/**
+ * Starts a new membership for a former member.
+ * @type {(member: Member, session: Session, leftOn: string) => unknown}
+ */
 export function rejoin(member, session, leftOn) {
   let { unit } = member;
   const choose = async () => {

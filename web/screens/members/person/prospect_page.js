@@ -70,7 +70,10 @@ function renderDetailsCard(prospect, vocabulary, canChange) {
   return card({ title, actions }, list);
 }
 
-/** Voids the call in which the prospect declined to join. @param {string} ask_id */
+/**
+ * Voids the call in which the prospect declined to join.
+ * @param {string} ask_id
+ */
 function reopen(ask_id) {
   const confirmLabel = t("person.reopen");
   const question = { title: confirmLabel, message: t("person.reopen_consequence"), confirmLabel, isDestructive: false };

@@ -9,7 +9,10 @@ import { renderEnding } from "./ending.js";
 
 const TOKEN_PATH = "/access/consultation-links/token";
 
-/** Returns the consultation's path and a new access token for it. @param {string} linkToken */
+/**
+ * Returns the consultation's path and a new access token for it.
+ * @param {string} linkToken
+ */
 async function authorise(linkToken) {
   const { consultation_id, token } = await post(TOKEN_PATH, { body: { token: linkToken }, token: null });
   return { path: { consultation_id }, token };

@@ -4,7 +4,10 @@ import { button, messagePage } from "../../../ui/layout.js";
 
 /** @typedef {"incomplete" | "former" | "not_asked" | "used" | "thanks"} Ending */
 
-/** The page when there is nothing more to answer. @param {Ending} name */
+/**
+ * The page when there is nothing more to answer.
+ * @param {Ending} name
+ */
 export const renderEnding = (name) =>
   messagePage(
     t(`answer.end.${name}`),

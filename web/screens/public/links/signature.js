@@ -13,7 +13,10 @@ import { noticeLink } from "../../../ui/privacy_notice.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { getHashParam } from "../../../ui/url.js";
 
-/** Returns null if the link has no signature. @param {string} petition_id */
+/**
+ * Returns null if the link has no signature.
+ * @param {string} petition_id
+ */
 async function fetchSignature(petition_id) {
   try {
     const [petition, own] = await Promise.all([

@@ -11,7 +11,10 @@ import { button, messagePage } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 
-/** Returns null if the link is wrong or too old. @param {string} token */
+/**
+ * Returns null if the link is wrong or too old.
+ * @param {string} token
+ */
 async function fetchSignup(token) {
   try {
     return await post("/campaign/guest-signups/lookup", { body: { token }, token: null });

@@ -14,7 +14,10 @@ import { getHashParam } from "../../../ui/url.js";
 
 const MAX_TOKEN_LENGTH = 100;
 
-/** Returns null if the link is wrong or too old. @param {string} token */
+/**
+ * Returns null if the link is wrong or too old.
+ * @param {string} token
+ */
 async function fetchPreferences(token) {
   try {
     return token ? await post("/mail/preferences/lookup", { body: { token }, token: null }) : null;

@@ -42,7 +42,10 @@ export const renderAddressField = (value = "") => html`<label for="email">${t("c
   <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
     spellcheck="false" value=${value}>`;
 
-/** For example "in 5 minutes". @param {number} seconds */
+/**
+ * For example "in 5 minutes".
+ * @param {number} seconds
+ */
 function describeWait(seconds) {
   const format = new Intl.RelativeTimeFormat(language);
   const minutes = Math.max(1, Math.ceil(seconds / 60));
@@ -82,7 +85,10 @@ export const requestCode = (email, back) =>
     ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
   );
 
-/** Fills in the link's code and waits for a tap, since mail scanners open links. @param {View} back */
+/**
+ * Fills in the link's code and waits for a tap, since mail scanners open links.
+ * @param {View} back
+ */
 export function showLinkedCode(back) {
   // The query says where the person was heading.
   if (earlierRequest) history.replaceState(null, "", location.pathname + earlierRequest.search + location.hash);

@@ -2,7 +2,10 @@
 
 import { textsUrl } from "../../../texts/urls.js";
 
-/** Safari lacks `<link rel="prefetch">`. A response is cached only if it is read to its end. @param {string} url */
+/**
+ * Safari lacks `<link rel="prefetch">`. A response is cached only if it is read to its end.
+ * @param {string} url
+ */
 const fetchFile = async (url) => (await fetch(url, { priority: "low" })).blob();
 
 /** Fetches the files that the home's page names. It never fails, since the home itself fetches what is missing. */

@@ -24,7 +24,10 @@ export function readOutcome() {
   return outcome;
 }
 
-/** Goes to the provider's page. The tab keeps its query meanwhile. @param {boolean} isOwnDevice */
+/**
+ * Goes to the provider's page. The tab keeps its query meanwhile.
+ * @param {boolean} isOwnDevice
+ */
 export async function leaveForProvider(isOwnDevice) {
   try {
     /** @type {Access["ProviderResponse"]} */

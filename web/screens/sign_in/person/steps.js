@@ -35,13 +35,19 @@ export const run = (action, explain) =>
     );
   });
 
-/** Shows another step, and moves the focus to it. @param {() => unknown} view */
+/**
+ * Shows another step, and moves the focus to it.
+ * @param {() => unknown} view
+ */
 export function showStep(view) {
   updatePage({ view, notice: null });
   /** @type {HTMLElement | null} */ (document.querySelector("[autofocus]") ?? document.querySelector("h1"))?.focus();
 }
 
-/** Returns the listener of a form with one field. @param {(value: string) => unknown} use */
+/**
+ * Returns the listener of a form with one field.
+ * @param {(value: string) => unknown} use
+ */
 export const onSubmit = (use) => (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
   event.preventDefault();
   use(event.target.querySelector("input")?.value.trim() ?? "");
@@ -66,7 +72,10 @@ export function renderOwnDeviceBox() {
   </label>`;
 }
 
-/** A passkey works only at the site's own address. Returns the way there, or null if this is it. @param {string} url */
+/**
+ * A passkey works only at the site's own address. Returns the way there, or null if this is it.
+ * @param {string} url
+ */
 export function renderWayToSite(url, look = "primary") {
   if (location.origin === url) return null;
   const { host } = new URL(url);
@@ -74,7 +83,10 @@ export function renderWayToSite(url, look = "primary") {
     <a class=${look} href="${url}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
 }
 
-/** The button, or the reason why this browser has none. @type {(label: string, use: () => unknown, look?: string) => unknown} */
+/**
+ * The button, or the reason why this browser has none.
+ * @type {(label: string, use: () => unknown, look?: string) => unknown}
+ */
 export const renderPasskeyButton = (label, use, look = "primary") =>
   supportsPasskeys()
     ? html`<button class=${look} @click=${use}>${label}</button>`

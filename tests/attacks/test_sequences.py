@@ -77,6 +77,13 @@ class HostileBranch(RuleBasedStateMachine):
         self.rights = {role: cast[role].session()["roles"] for role in ROLES}
         self.role = ROLES[0]
         self.has_imported = False
+        self.reset_daily_limits()
+
+    def reset_daily_limits(self) -> None:
+        """All sequences share one chair, who may accept to lead only 50 activities in a day."""
+        home = self.system.running["campaign"].env["SAMTAL_HOME"]
+        with closing(sqlite3.connect(f"{home}/campaign.db", timeout=60)) as database, database:
+            database.execute("DELETE FROM attempt")
 
     def make_proposal(self, author: Member) -> Any:
         """Return a new proposal as officers see it."""

@@ -1,8 +1,15 @@
 /**
- * The form for a new or changed area: its name, its doors, and its border on a map.
+ * The form in which an officer creates or changes an area, which is a set of doors for one volunteer to knock on.
  *
- * The doors are either a list of entrances, or only a number. With entrances, the area's `mode` can be "visits", in which
- * volunteers report each door. In the mode "tally", they report only totals.
+ * The officer either types only a total `door_count`, or lists the `entrances` of the area's buildings:
+ *
+ *     address          floors   doors per floor    the entrance in the API
+ *     4 Main Street    3        2                  { label, floors: 3, doors: 2 }
+ *     6 Main Street    3        1, 3, 2            { label, floors: 3, doors_by_floor: [1, 3, 2] }
+ *     8 Main Street                                { label }, since nobody has counted its doors
+ *
+ * The area's `mode` says what volunteers report: the outcome at each door ("visits"), or only totals ("tally"). Visits
+ * need entrances whose doors are all counted. The officer can also draw the area's border (`polygon`) on a map.
  */
 
 /** @import { Fields, Values } from "../../ui/fields.js" */
@@ -14,35 +21,54 @@ import { diffValues, openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { rerender } from "../../ui/render.js";
-import { readEntrance, writeDoors } from "./floors.js";
+import { formatDoorsPerFloor, readEntrance } from "./floors.js";
 import { t } from "./texts/index.js";
 
-const hasMap = document.querySelector("meta[name=map-tiles]") !== null;
+/** Whether the installation has a server for map tiles. Without one, no border can be drawn. */
+const canDrawBorders = document.querySelector("meta[name=map-tiles]") !== null;
 
 /**
- * Opens the form for a new area of the unit, or for changing `area`.
- * @param {string} unit
- * @param {Area} [area]
+ * @param {string} unit The code of the part of the party, such as a branch, to which the area belongs.
+ * @param {Area} [area] The area to change. Without it, the form creates one.
  */
 export function openAreaForm(unit, area) {
-  const draft = new Draft(unit, area);
+  const form = new AreaForm(unit, area);
   return openFormDialog({
     title: area ? t("doors.change_title", { name: area.name }) : t("doors.new_area"),
     isWide: true,
     submitLabel: t("doors.save_area"),
-    fields: (fields) => draft.render(fields),
-    save: (values) => draft.save(values).catch((error) => draft.raiseAtField(error)),
+    fields: (fields) => form.render(fields),
+    save: (values) => form.save(values).catch((error) => form.rethrowAsFieldError(error)),
   });
 }
 
-class Draft {
+/**
+ * Returns the entrance in one row of the form. Throws ValidationError if its floors and doors do not fit together.
+ *
+ * @param {Values} values
+ * @param {number} index
+ * @returns {Campaign["Entrance"]}
+ */
+function readEntranceRow(values, index) {
+  const label = values.text(`entrances.${index}.label`);
+  const floorsField = `entrances.${index}.floors`;
+  const doorsField = `entrances.${index}.doors`;
+  const isUncounted = !values.text(floorsField) && !values.text(doorsField);
+  if (isUncounted) return { label };
+  const entrance = readEntrance(label, values.number(floorsField), values.text(doorsField));
+  if (!entrance) throw new ValidationError({ [doorsField]: t("doors.invalid_doors") });
+  return entrance;
+}
+
+class AreaForm {
   newAreaId = newId();
   /**
-   * The map, while it is shown.
+   * The module that draws the map, while the map is open. Null while it is closed.
+   *
    * @type {typeof import("./map.js") | null}
    */
-  map = null;
-  hasMapFailed = false;
+  shownMap = null;
+  hasMapFailedToLoad = false;
 
   /**
    * @param {string} unit
@@ -52,93 +78,121 @@ class Draft {
     this.unit = unit;
     this.area = area;
     this.entranceCount = area?.entrances.length || 1;
+    /** Whether the form asks for a total of doors instead of entrances. */
     this.hasOnlyDoorCount = area?.entrances.length === 0;
   }
 
-  /** @param {Partial<Draft>} changes */
+  /** @param {Partial<AreaForm>} changes */
   update(changes) {
     Object.assign(this, changes);
     rerender();
   }
 
-  /** @param {Fields} f */
-  render(f) {
-    const { area, hasOnlyDoorCount } = this;
-    const name = {
-      value: area?.name,
+  entranceIndexes() {
+    return [...Array(this.entranceCount).keys()];
+  }
+
+  /** @param {Fields} fields */
+  render(fields) {
+    const listsEntrances = !this.hasOnlyDoorCount;
+    return html`
+      ${this.renderNameField(fields)}
+      ${listsEntrances ? this.renderEntranceRows(fields) : this.renderDoorCountField(fields)}
+      ${listsEntrances ? html`<p class="soft">${t("doors.per_floor_hint")}</p>` : nothing}
+      <div class="buttons">${this.renderEntranceButtons()}</div>
+      ${listsEntrances ? this.renderModeField(fields) : nothing}
+      ${canDrawBorders ? this.renderBorderField(fields) : nothing}`;
+  }
+
+  /** @param {Fields} fields */
+  renderNameField(fields) {
+    return fields.input("name", t("doors.name"), {
+      value: this.area?.name,
       maxLength: 200,
       hint: t("doors.name_hint"),
       errorMessage: t("doors.invalid_text"),
-    };
-    const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
-    return html`
-      ${f.input("name", t("doors.name"), name)}
-      ${hasOnlyDoorCount ? this.doorCountField(f) : this.indexes().map((index) => this.entranceFields(f, index))}
-      ${hasOnlyDoorCount ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
-      <div class="buttons">${this.doorButtons()}</div>
-      ${hasOnlyDoorCount ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
-      ${hasMap ? this.borderField(f) : nothing}`;
+    });
   }
 
-  /** @param {Fields} f */
-  doorCountField(f) {
-    const hasBorder = Boolean(this.area?.polygon ?? this.map);
+  /** @param {Fields} fields */
+  renderDoorCountField(fields) {
+    // A border is enough to describe an area. If the field is then left empty, the number of doors stays unknown.
+    const hasBorder = Boolean(this.area?.polygon ?? this.shownMap);
     const options = { type: "number", min: 1, max: 100_000, value: this.area?.door_count, isOptional: hasBorder };
-    return f.input("door_count", t("doors.door_count"), options);
+    return fields.input("door_count", t("doors.door_count"), options);
   }
 
-  indexes = () => [...Array(this.entranceCount).keys()];
+  /** @param {Fields} fields */
+  renderEntranceRows(fields) {
+    return this.entranceIndexes().map((index) => this.renderEntranceRow(fields, index));
+  }
 
   /**
-   * @param {Fields} f
+   * @param {Fields} fields
    * @param {number} index
    */
-  entranceFields(f, index) {
-    const { label, floors, ...doors } = this.area?.entrances[index] ?? {};
-    // An address from a file has no doors until somebody counts them.
-    const isOptional = Boolean(label) && !floors;
-    const count = { type: "number", min: 1, max: 50 };
+  renderEntranceRow(fields, index) {
+    /** @type {Partial<Campaign["Entrance"]>} */
+    const stored = this.area?.entrances[index] ?? {};
+    // An address that was imported without its doors may stay uncounted.
+    const isOptional = Boolean(stored.label) && !stored.floors;
+    const labelOptions = { value: stored.label, maxLength: 100, errorMessage: t("doors.invalid_text") };
+    const floorsOptions = { type: "number", min: 1, max: 50, value: stored.floors, isOptional };
+    const doorsOptions = { value: formatDoorsPerFloor(stored), isOptional };
     return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
-      ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, errorMessage: t("doors.invalid_text") })}
-      ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors, isOptional })}
-      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { value: writeDoors(doors), isOptional })}
+      ${fields.input(`entrances.${index}.label`, t("doors.address"), labelOptions)}
+      ${fields.input(`entrances.${index}.floors`, t("doors.floors"), floorsOptions)}
+      ${fields.input(`entrances.${index}.doors`, t("doors.per_floor"), doorsOptions)}
     </div>`;
   }
 
-  doorButtons() {
+  /** Renders the buttons that add an entrance, remove the last one, and switch between entrances and a total. */
+  renderEntranceButtons() {
     const { area, hasOnlyDoorCount, entranceCount } = this;
-    /** @param {number} step */
-    const addEntrances = (step) => () => this.update({ entranceCount: entranceCount + step });
+    const addEntrance = () => this.update({ entranceCount: entranceCount + 1 });
+    const removeEntrance = () => this.update({ entranceCount: entranceCount - 1 });
+    const switchKind = () => this.update({ hasOnlyDoorCount: !hasOnlyDoorCount });
+    const canAdd = !hasOnlyDoorCount;
+    const canRemove = !hasOnlyDoorCount && entranceCount > 1;
     // A new area can do without addresses only if a map can tell where it is. A stored area keeps the addresses it has.
-    const canSwitch = area ? !area.entrances.length : hasMap;
+    const canSwitch = area ? !area.entrances.length : canDrawBorders;
     const switchLabel = t(hasOnlyDoorCount ? "doors.use_addresses" : "doors.use_number");
     return html`
-      ${hasOnlyDoorCount ? nothing : button(t("doors.add_entrance"), addEntrances(1), { icon: "plus", isRepeatable: true })}
-      ${hasOnlyDoorCount || entranceCount < 2 ? nothing : button(t("doors.remove_entrance"), addEntrances(-1), { icon: "minus", variant: "tertiary", isRepeatable: true })}
-      ${canSwitch ? button(switchLabel, () => this.update({ hasOnlyDoorCount: !hasOnlyDoorCount }), { variant: "tertiary" }) : nothing}`;
+      ${canAdd ? button(t("doors.add_entrance"), addEntrance, { icon: "plus", isRepeatable: true }) : nothing}
+      ${canRemove ? button(t("doors.remove_entrance"), removeEntrance, { icon: "minus", variant: "tertiary", isRepeatable: true }) : nothing}
+      ${canSwitch ? button(switchLabel, switchKind, { variant: "tertiary" }) : nothing}`;
   }
 
-  /** @param {Fields} f */
-  borderField(f) {
-    const field = f.declare("polygon", t("doors.border"), { errorMessage: t("doors.invalid_border") });
-    if (this.map) {
-      const close = button(t("doors.without_map"), () => this.update({ map: null }), { variant: "tertiary" });
-      return html`${field.error}${this.map.view(field.id, close)}`;
+  /** @param {Fields} fields */
+  renderModeField(fields) {
+    const options = { value: this.area?.mode === "visits", hint: t("doors.by_door_hint") };
+    return fields.checkbox("mode", t("doors.by_door"), options);
+  }
+
+  /** @param {Fields} fields */
+  renderBorderField(fields) {
+    // The map is no ordinary input, so the field is declared in order to get an id and a place for its error.
+    const field = fields.declare("polygon", t("doors.border"), { errorMessage: t("doors.invalid_border") });
+    if (this.shownMap) {
+      const closeMap = () => this.update({ shownMap: null });
+      const closeButton = button(t("doors.without_map"), closeMap, { variant: "tertiary" });
+      return html`${field.error}${this.shownMap.renderEditor(field.id, closeButton)}`;
     }
+    const failure = html`<p class="ds-alert" data-color="warning" role="alert">${t("doors.no_map")}</p>`;
     return html`
       <div class="buttons">
         ${button(t("doors.draw"), () => this.openMap(), { icon: "map-pin" })}<span class="soft">${t("doors.map_about")}</span>
       </div>
-      ${this.hasMapFailed ? html`<p class="ds-alert" data-color="warning" role="alert">${t("doors.no_map")}</p>` : nothing}`;
+      ${this.hasMapFailedToLoad ? failure : nothing}`;
   }
 
   async openMap() {
     const loading = Promise.all([import("./map.js"), getAll("/campaign/areas", { query: { unit: this.unit } })]);
     const loaded = await loading.catch(() => null);
-    if (!loaded) return this.update({ map: null, hasMapFailed: true });
+    if (!loaded) return this.update({ shownMap: null, hasMapFailedToLoad: true });
     const [map, areas] = loaded;
-    // This puts the map's element on the page, which `show` needs.
-    this.update({ map, hasMapFailed: false });
+    // Render first, because `showBorder` needs the map's element on the page.
+    this.update({ shownMap: map, hasMapFailedToLoad: false });
     const neighbours = areas.filter(({ id }) => id !== this.area?.id);
     map.showBorder(this.area?.polygon, neighbours);
   }
@@ -149,25 +203,17 @@ class Draft {
    */
   readDoors(values) {
     if (this.hasOnlyDoorCount) return { door_count: values.number("door_count") || null };
-    const entrances = this.indexes().map((index) => {
-      const label = `entrances.${index}.label`;
-      const floors = `entrances.${index}.floors`;
-      const doors = `entrances.${index}.doors`;
-      if (!values.text(floors) && !values.text(doors)) return { label: values.text(label) };
-      const entrance = readEntrance(values.text(label), values.number(floors), values.text(doors));
-      if (!entrance) throw new ValidationError({ [doors]: t("doors.invalid_doors") });
-      return entrance;
-    });
+    const entrances = this.entranceIndexes().map((index) => readEntranceRow(values, index));
     const mode = values.isChecked("mode") ? "visits" : "tally";
-    if (mode === "visits" && entrances.some((entrance) => !("floors" in entrance)))
-      throw new ValidationError({ mode: t("doors.count_first") });
+    const areAllCounted = entrances.every((entrance) => "floors" in entrance);
+    if (mode === "visits" && !areAllCounted) throw new ValidationError({ mode: t("doors.count_first") });
     return { entrances, mode };
   }
 
   /** Returns undefined if the map is closed, which leaves a stored border as it is. */
   readBorder() {
-    if (!this.map) return undefined;
-    const polygon = this.map.finishAndReadBorder();
+    if (!this.shownMap) return undefined;
+    const polygon = this.shownMap.finishAndReadBorder();
     if (!polygon) throw new ValidationError({ polygon: t("doors.invalid_border") });
     return polygon;
   }
@@ -185,29 +231,32 @@ class Draft {
     const { name, door_count, entrances, mode } = this.area;
     /** @type {Campaign["AreaChange"]} */
     const stored = { name, door_count, entrances, mode, polygon: this.area.polygon };
+    // `changes` has the new values of the fields that differ, and `earlier` their old values.
     const { changes, earlier } = diffValues(stored, /** @type {Campaign["AreaChange"]} */ (body));
-    // If the change gave the area its first entrances, the undo must also restore its number of doors.
-    const before = earlier.entrances ? { ...earlier, door_count } : earlier;
+    // New entrances make the server recount `door_count`, so the undo must send the old count with the old entrances.
+    const undoBody = earlier.entrances ? { ...earlier, door_count } : earlier;
     await patch("/campaign/areas/{area_id}", { path, body: changes });
-    return { successMessage, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
+    return { successMessage, undo: () => patch("/campaign/areas/{area_id}", { path, body: undoBody }) };
   }
 
   /**
-   * Shows two refusals at a field: one about the entrances as a whole, and one about a border that crosses another area.
+   * Turns two of the server's refusals into errors at a field, and rethrows any other error as it is.
+   *
    * @param {unknown} error
    */
-  async raiseAtField(error) {
+  async rethrowAsFieldError(error) {
     if (!(error instanceof ApiError)) throw error;
+    // The entrances as a whole were refused: volunteers are using the old doors, or there are too many. The list has no
+    // field of its own, so the error goes in its first row.
     if (error.errors.entrances) {
-      throw new ValidationError({
-        "entrances.0.floors": t(error.code === "doors_in_use" ? "refusal.doors_in_use" : "doors.too_many_doors"),
-      });
+      const message = t(error.code === "doors_in_use" ? "refusal.doors_in_use" : "doors.too_many_doors");
+      throw new ValidationError({ "entrances.0.floors": message });
     }
-    // The refusal of a border names the area that it crosses.
-    const crossedId = error.more.area_id;
-    if (typeof crossedId !== "string") throw error;
-    const crossed = await get("/campaign/areas/{area_id}", { path: { area_id: crossedId } });
-    this.map?.showCrossing(crossed);
-    throw new ValidationError({ polygon: t("doors.crosses", { name: crossed.name }) });
+    // If the border overlaps another area, the response names that area among its further members (`more`).
+    const overlappedId = error.more.area_id;
+    if (typeof overlappedId !== "string") throw error;
+    const overlapped = await get("/campaign/areas/{area_id}", { path: { area_id: overlappedId } });
+    this.shownMap?.showOverlap(overlapped);
+    throw new ValidationError({ polygon: t("doors.crosses", { name: overlapped.name }) });
   }
 }

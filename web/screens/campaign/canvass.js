@@ -4,6 +4,7 @@
  */
 
 /** @import { Unit } from "../../types.js" */
+/** @import { Fields } from "../../ui/fields.js" */
 /** @import { Area } from "./status.js" */
 import { getAll, post } from "../../api/client.js";
 import { addDays, dayOf, instantOf, timeOf, today } from "../../texts/formats.js";
@@ -18,7 +19,7 @@ import { sharedLink } from "../../ui/share.js";
 import { Table } from "../../ui/table.js";
 import { buildUrl } from "../../ui/url.js";
 import { phoneName } from "./phone_name.js";
-import { formatNear, renderAreaLink, takeBack } from "./status.js";
+import { formatShortInstant, renderAreaLink, takeBack } from "./status.js";
 import { t } from "./texts/index.js";
 
 /**
@@ -37,7 +38,7 @@ async function fetchCanvass(unit) {
   const query = /** @type {const} */ ({ unit, status: "assigned" });
   const [sessionsByLink, areas] = await Promise.all([
     Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } }))),
-    // While campaign is down, `areas` is null, and the phones are listed without their areas.
+    // While the campaign service is down, `areas` is null, and the phones are listed without their areas.
     links.length ? getAll("/campaign/areas", { query }).catch(() => null) : [],
   ]);
   // A phone has one `subject`, but a session for each browser and code that it has used. List it once.
@@ -52,8 +53,8 @@ async function fetchCanvass(unit) {
  * @param {string} time
  */
 function nextInstant(time) {
-  const tonight = instantOf(today(), time);
-  return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);
+  const instantToday = instantOf(today(), time);
+  return Date.parse(instantToday) > Date.now() ? instantToday : instantOf(addDays(today(), 1), time);
 }
 
 /** Suggests the usual end. From 19:00, it adds two hours and rounds down, so 20:40 gives 22:00. */
@@ -63,14 +64,14 @@ function suggestEnd() {
 }
 
 /** Returns the function that renders the field for the canvass's end, which says what day that is. */
-function endField() {
+function createEndField() {
   const value = suggestEnd();
   let time = value;
   const onChange = (/** @type {string} */ chosen) => {
     time = chosen || time;
     rerender();
   };
-  return (/** @type {import("../../ui/fields.js").Fields} */ fields) => {
+  return (/** @type {Fields} */ fields) => {
     const hint = t(dayOf(nextInstant(time)) === today() ? "doors.ends_today" : "doors.ends_tomorrow");
     const errorMessage = t("doors.invalid_until");
     return fields.input("until", t("doors.until"), { type: "time", value, hint, onChange, errorMessage });
@@ -101,7 +102,7 @@ export class Canvass {
       columns: [
         { label: t("doors.phone"), cell: (phone) => phoneName(phone.subject) },
         { label: t("doors.area"), cell: (phone) => this.#renderAreasCell(phone) },
-        { label: t("doors.joined"), cell: (phone) => formatNear(phone.opened_at) },
+        { label: t("doors.joined"), cell: (phone) => formatShortInstant(phone.opened_at) },
         { cell: (phone) => this.#areasOf(phone).map(renderTakeBackButton) },
       ],
     });
@@ -115,7 +116,7 @@ export class Canvass {
    * @param {"primary" | "secondary"} variant
    * @param {Totals} totals
    */
-  button(variant, totals) {
+  renderCodeButton(variant, totals) {
     if (!this.state.value) return nothing;
     const { links } = this.state.value;
     const options = /** @type {const} */ ({ variant, icon: "qr-code" });
@@ -130,7 +131,7 @@ export class Canvass {
     if (!this.isOn && !this.state.error) return nothing;
     return renderResource(this.state, ({ links: [link], phones }) => {
       if (!link) return nothing;
-      const title = t("doors.canvass_until", { time: formatNear(link.until) });
+      const title = t("doors.canvass_until", { time: formatShortInstant(link.until) });
       const actions = [
         button(t("results.title"), buildUrl("/doors/day")),
         button(t("doors.end"), () => this.#end(), { variant: "tertiary" }),
@@ -157,14 +158,14 @@ export class Canvass {
   async #start(until, totals) {
     const earlierLink = this.#created;
     const title = t(until ? "doors.new_code" : "doors.start");
-    const end = endField();
+    const renderEndField = createEndField();
     await openFormDialog({
       title,
       submitLabel: title,
       fields: (f) => html`
         <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
         ${renderNoFreeAreaWarning(totals)}
-        ${until ? nothing : end(f)}
+        ${until ? nothing : renderEndField(f)}
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
       save: async (values) => {
         const limits = { until: until ?? nextInstant(values.text("until")), devices: values.number("devices") };

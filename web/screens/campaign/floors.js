@@ -15,7 +15,7 @@ export const countDoors = ({ floors, doors, doors_by_floor }) =>
   doors_by_floor?.reduce((sum, count) => sum + count) ?? (floors ?? 0) * (doors ?? 0);
 
 /** @param {Partial<Entrance>} entrance */
-export const writeDoors = ({ doors, doors_by_floor }) => doors_by_floor?.join(", ") ?? doors;
+export const formatDoorsPerFloor = ({ doors, doors_by_floor }) => doors_by_floor?.join(", ") ?? doors;
 
 /** @param {Entrance} entrance */
 export function describeFloors({ floors, doors, doors_by_floor }) {

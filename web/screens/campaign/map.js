@@ -24,7 +24,7 @@ L.Marker.mergeOptions({ keyboard: false });
 const [WEST, SOUTH, EAST, NORTH] = programme.country.bounds ?? [-180, -60, 180, 75];
 const COUNTRY = L.latLngBounds([SOUTH, WEST], [NORTH, EAST]);
 const MAX_ZOOM = 19;
-const DECIMALS = 10;
+const COORDINATE_DECIMALS = 10;
 const MIN_CORNERS = 3;
 /** Our own event on the map, at which Geoman closes the border. Geoman accepts any event, but its types list only some. */
 const FINISH_EVENT = /** @type {"snap"} */ ("finish");
@@ -35,7 +35,7 @@ const MARGIN = 0.4;
 const MIN_LABELLED_PIXELS = 64;
 const NEIGHBOUR = { color: "#4a4744", weight: 2, fillOpacity: 0.12 };
 const OWN = { color: "#0b57d0", weight: 4, fillOpacity: 0.15 };
-const CROSSING = { color: "#b3261e", weight: 5 };
+const OVERLAP = { color: "#b3261e", weight: 5 };
 
 const element = Object.assign(document.createElement("div"), { className: "map" });
 element.setAttribute("role", "application");
@@ -52,14 +52,14 @@ const state = { border: null, corners: 0, hasTiles: true };
 let map;
 
 /** @param {string} name */
-const setting = (name) => document.querySelector(`meta[name=${name}]`)?.getAttribute("content") ?? "";
+const readMetaTag = (name) => document.querySelector(`meta[name=${name}]`)?.getAttribute("content") ?? "";
 
 function createMap() {
   map = L.map(element, { zoomControl: false });
   map.attributionControl.setPrefix(false);
   L.control.zoom({ zoomInTitle: t("doors.zoom_in"), zoomOutTitle: t("doors.zoom_out") }).addTo(map);
-  L.tileLayer(setting("map-tiles"), {
-    attribution: setting("map-attribution"),
+  L.tileLayer(readMetaTag("map-tiles"), {
+    attribution: readMetaTag("map-attribution"),
     maxZoom: MAX_ZOOM,
     // A paid tile server often checks which site is asking, so the browser must send our origin.
     referrerPolicy: "origin",
@@ -75,7 +75,7 @@ function createMap() {
   map.on("pm:create", ({ layer }) => {
     if (layer instanceof L.Polygon) startEditing(layer);
   });
-  map.on("zoomend", showLabels);
+  map.on("zoomend", updateLabels);
 }
 
 /** @param {Partial<typeof state>} changes */
@@ -119,11 +119,11 @@ function addNeighbour({ id, name, status, polygon }) {
 /** @param {L.Polygon[]} layers */
 function zoomTo(layers) {
   map.fitBounds(layers.length ? L.featureGroup(layers).getBounds().pad(MARGIN) : COUNTRY, { animate: false });
-  showLabels();
+  updateLabels();
 }
 
 /** Labels of areas that are small on the screen would cover each other. */
-function showLabels() {
+function updateLabels() {
   for (const layer of neighbours.values()) {
     const bounds = layer.getBounds();
     const width =
@@ -166,7 +166,7 @@ function addCornerInCentre() {
  */
 export function finishAndReadBorder() {
   finishDrawing();
-  const geometry = state.border?.toGeoJSON(DECIMALS).geometry;
+  const geometry = state.border?.toGeoJSON(COORDINATE_DECIMALS).geometry;
   return geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null;
 }
 
@@ -174,11 +174,11 @@ export function finishAndReadBorder() {
  * Outlines the area and the one that it crosses, until the border changes.
  * @param {Area} area
  */
-export function showCrossing(area) {
+export function showOverlap(area) {
   hideCrossing();
   addNeighbour(area);
   const layers = [state.border, neighbours.get(area.id)?.bringToFront()].flatMap((layer) => layer ?? []);
-  for (const layer of layers) layer.setStyle(CROSSING);
+  for (const layer of layers) layer.setStyle(OVERLAP);
   zoomTo(layers);
 }
 
@@ -192,7 +192,7 @@ function hideCrossing() {
  * @param {string} id
  * @param {Content} closeButton
  */
-export function view(id, closeButton) {
+export function renderEditor(id, closeButton) {
   element.id = id;
   const { border, corners, hasTiles } = state;
   const isDrawing = border === null;

@@ -1,4 +1,14 @@
-/** The door-knocking of a unit: the ongoing canvass, the map, and the areas. */
+/**
+ * `/doors`: where officers follow the door-knocking of a unit, such as a branch, and of the units below it.
+ *
+ * An area is a set of doors for one volunteer, and a round is one pass through it. In its current `round`, an area is
+ * "free", "assigned" to a volunteer's phone (volunteers have no accounts), or marked as "done", even if doors are left.
+ * `door_count` is all its doors, and `doors_left` those not yet knocked on in this round. Both are null if nobody has
+ * counted the doors.
+ *
+ * A canvass is one occasion of door-knocking. An officer starts it here, volunteers join it by a QR code, and it is on
+ * until it is ended or its time runs out.
+ */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
@@ -22,102 +32,152 @@ import { renderSectionPage } from "./sections.js";
 import { renderAreaLink, renderAreaStatusTag, reopen, takeBack } from "./status.js";
 import { t } from "./texts/index.js";
 
+/**
+ * The number of `areas` in all and by status, and the sums of their doors.
+ *
+ * @typedef {Campaign["UnitProgressResponse"]} Totals
+ */
+
 const STATUSES = /** @type {const} */ (["free", "assigned", "done"]);
 const REFRESH_MS = 20_000;
 
 /** @type {Screen} */
-export default function doors({ unit, query }) {
+export default function doorsScreen({ unit, query }) {
+  // Undefined lists all areas.
   const status = STATUSES.find((knownStatus) => knownStatus === query.get("status"));
+  // Each link in the status menu sets `?status=`, even the link to all areas.
+  const hasChosenList = query.has("status");
   loadBranchNames();
-  const totals = createResource(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
+  const totalsResource = createResource(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = createPagedResource((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
   const canvass = new Canvass(unit);
   const renderMap = createProgressMap(unit);
-  const table = areaTable(unit, status);
-  setInterval(() => canvass.isOn && !document.hidden && refetchAll(), REFRESH_MS);
+  const table = createAreaTable(unit, status);
+  // Every link loads a new page, which stops this timer.
+  setInterval(() => {
+    if (canvass.isOn && !document.hidden) refetchAll();
+  }, REFRESH_MS);
 
   return () => {
-    const sums = totals.value;
-    const isFirst = sums?.areas === 0 && !canvass.isOn;
-    const actions = canvass.button(isFirst ? "secondary" : "primary", sums);
+    const totals = totalsResource.value;
+    const hasNoAreas = totals?.areas === 0;
+    // Normally the primary action is to start a canvass, but a unit that has not begun should make areas first.
+    const shouldMakeAreas = hasNoAreas && !canvass.isOn;
+    const actions = canvass.renderCodeButton(shouldMakeAreas ? "secondary" : "primary", totals);
     const menuItems = [
       button(t("addresses.title"), () => openAddressForm(unit.code)),
       button(t("results.title"), buildUrl("/doors/day")),
       button(t("phones.link"), buildUrl("/doors/phones")),
     ];
-    const paste = isFirst
-      ? button(t("doors.paste"), () => openAddressForm(unit.code), { variant: "primary" })
-      : nothing;
-    const add = button(t("doors.new_area"), () => openAreaForm(unit.code), { icon: "plus", variant: "tertiary" });
-    const districts = programme.elections
-      ? button(t("districts.page"), buildUrl("/doors/districts"), { icon: "map-pin", variant: "tertiary" })
-      : nothing;
-    const list = renderResource(areas, ({ items, loadMore }) =>
-      table.render(items, { loadMore, total: sums?.[status ?? "areas"] }),
+    const statusMenu = hasNoAreas ? nothing : renderStatusMenu(status, totals);
+    const rows = renderResource(areas, ({ items, loadMore }) =>
+      table.render(items, { loadMore, total: totals?.[status ?? "areas"] }),
     );
-    const parts = [
-      html`${canvass.render(sums)}${renderMap()}`,
-      html`<div class="toolbar">${sums?.areas === 0 ? nothing : renderStatusMenu(status, sums)}${paste}${add}${districts}</div>${card({}, list)}`,
-    ];
-    // A user who has chosen a list came for its rows.
-    if (query.has("status")) parts.reverse();
-    return renderSectionPage({ actions, menuItems }, html`${parts}${sums?.areas ? renderTotalsCard(sums) : nothing}`);
+    const canvassAndMap = html`${canvass.render(totals)}${renderMap()}`;
+    const areaList = html`<div class="toolbar">${statusMenu}${renderToolbarButtons(unit, shouldMakeAreas)}</div>${card({}, rows)}`;
+    // A user who has just chosen a list should not have to scroll past the map to see it.
+    const sections = hasChosenList ? [areaList, canvassAndMap] : [canvassAndMap, areaList];
+    const totalsCard = totals?.areas ? renderTotalsCard(totals) : nothing;
+    return renderSectionPage({ actions, menuItems }, html`${sections}${totalsCard}`);
   };
 }
 
-/** @param {Campaign["UnitProgressResponse"]} totals */
-function renderTotalsCard({ door_count, doors_left, uncounted, rounds }) {
-  /** @param {"doors" | "conversations"} name */
-  const sum = (name) => rounds.reduce((total, round) => total + round[name], 0);
-  const counts = { door_count, doors_left, doors: sum("doors"), conversations: sum("conversations") };
-  const about = [t("doors.totals_about"), uncounted ? ` ${t("doors.totals_uncounted", { count: uncounted })}` : ""];
-  return card({ title: t("doors.totals") }, html`${renderFigures(counts)}<p class="soft">${about}</p>`);
+/**
+ * Renders the ways to make areas: from a list of addresses, one at a time, or from the election districts.
+ *
+ * @param {Unit} unit
+ * @param {boolean} shouldMakeAreas
+ */
+function renderToolbarButtons(unit, shouldMakeAreas) {
+  const pasteAddresses = shouldMakeAreas
+    ? button(t("doors.paste"), () => openAddressForm(unit.code), { variant: "primary" })
+    : nothing;
+  const newArea = button(t("doors.new_area"), () => openAreaForm(unit.code), { icon: "plus", variant: "tertiary" });
+  // `programme` is the installation's configuration, which need not describe any election districts.
+  const electionDistricts = programme.elections
+    ? button(t("districts.page"), buildUrl("/doors/districts"), { icon: "map-pin", variant: "tertiary" })
+    : nothing;
+  return html`${pasteAddresses}${newArea}${electionDistricts}`;
+}
+
+/** @param {Totals} totals */
+function renderTotalsCard({ door_count, doors_left, uncounted: uncountedAreas, rounds }) {
+  const doorsKnocked = rounds.reduce((sum, round) => sum + round.doors, 0);
+  const conversations = rounds.reduce((sum, round) => sum + round.conversations, 0);
+  const figures = renderFigures({ door_count, doors_left, doors: doorsKnocked, conversations });
+  const uncountedNote = uncountedAreas ? ` ${t("doors.totals_uncounted", { count: uncountedAreas })}` : "";
+  const note = html`<p class="soft">${t("doors.totals_about")}${uncountedNote}</p>`;
+  return card({ title: t("doors.totals") }, html`${figures}${note}`);
 }
 
 /**
- * @param {Area["status"] | undefined} current
- * @param {Campaign["UnitProgressResponse"] | undefined} totals
+ * @param {Area["status"] | undefined} currentStatus
+ * @param {Totals | undefined} totals
  */
-const renderStatusMenu = (current, totals) =>
+const renderStatusMenu = (currentStatus, totals) =>
   listMenu(
     t("shell.list"),
     [undefined, ...STATUSES].map((status) => ({
       label: t(`doors.tab.${status ?? "all"}`),
       href: currentUrlWith({ status: status ?? "all" }),
-      isCurrent: status === current,
+      isCurrent: status === currentStatus,
       count: totals?.[status ?? "areas"],
     })),
   );
 
-/** @param {Area} area */
+/**
+ * Renders the button that makes an area free again, unless it is free already or has no doors left.
+ *
+ * @param {Area} area
+ */
 function renderRowButton(area) {
   const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: area.name });
   if (area.assignment) return button(t("doors.take_back"), () => takeBack(area), options);
-  return area.status === "done" && area.doors_left !== 0
-    ? button(t("doors.reopen"), () => reopen(area), options)
-    : nothing;
+  const canReopen = area.status === "done" && area.doors_left !== 0;
+  return canReopen ? button(t("doors.reopen"), () => reopen(area), options) : nothing;
 }
 
 /** @param {Area} area */
-const renderStatusCell = (area) =>
-  html`${renderAreaStatusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
+function renderStatusCell(area) {
+  const { assignment } = area;
+  const phone = assignment ? html`<span class="soft nowrap">${phoneName(assignment.assignee)}</span>` : nothing;
+  return html`${renderAreaStatusTag(area)} ${phone}`;
+}
 
-/** @param {Area} area */
-function renderDoorsCell({ doors_left, door_count, entrances }) {
-  if (door_count)
-    return html`<span class="nowrap">${formatNumber(doors_left ?? 0)} <span class="soft">${t("doors.of", { count: door_count })}</span></span>`;
-  return html`<span class="soft">${entrances.length ? t("doors.at_addresses", { count: entrances.length }) : t("doors.unknown")}</span>`;
+/**
+ * Shows "12 of 60". If the doors are not counted, it shows the number of addresses (`entrances`) instead.
+ *
+ * @param {Area} area
+ */
+function renderDoorsLeftCell({ doors_left, door_count, entrances }) {
+  if (door_count) {
+    const ofAll = html`<span class="soft">${t("doors.of", { count: door_count })}</span>`;
+    return html`<span class="nowrap">${formatNumber(doors_left ?? 0)} ${ofAll}</span>`;
+  }
+  const text = entrances.length ? t("doors.at_addresses", { count: entrances.length }) : t("doors.unknown");
+  return html`<span class="soft">${text}</span>`;
 }
 
 /** @param {Area} area */
-const shareKnocked = ({ doors_left, door_count }) => (door_count ? 1 - (doors_left ?? 0) / door_count : null);
+function shareKnocked({ doors_left, door_count }) {
+  if (!door_count) return null;
+  return 1 - (doors_left ?? 0) / door_count;
+}
 
 /** @param {Area} area */
 function renderProgressCell(area) {
   const share = shareKnocked(area);
-  return share === null
-    ? html`<span class="soft">${t("doors.unknown")}</span>`
-    : html`<span class="progress">${bar(share)}${formatPercent(share)}</span>`;
+  if (share === null) return html`<span class="soft">${t("doors.unknown")}</span>`;
+  return html`<span class="progress">${bar(share)}${formatPercent(share)}</span>`;
+}
+
+/**
+ * @param {Area} area
+ * @param {Unit} chosenUnit An area of a unit below it also gets that unit's name.
+ */
+function renderNameCell(area, chosenUnit) {
+  const owner = area.unit === chosenUnit.code ? nothing : html`<small class="detail">${unitName(area.unit)}</small>`;
+  return html`${renderAreaLink(area)}${owner}`;
 }
 
 /**
@@ -125,16 +185,13 @@ function renderProgressCell(area) {
  * @param {Area["status"] | undefined} status
  * @returns {Table<Area>}
  */
-function areaTable(unit, status) {
-  /** @param {Area} area */
-  const renderNameCell = (area) =>
-    html`${renderAreaLink(area)}${area.unit === unit.code ? nothing : html`<small class="detail">${unitName(area.unit)}</small>`}`;
+function createAreaTable(unit, status) {
   return new Table({
     label: t("doors.areas"),
     key: (area) => area.id,
     empty: emptyState(t(`doors.empty.${status ?? "all"}`)),
     columns: [
-      { label: t("doors.area"), cell: renderNameCell, sortBy: (area) => area.name },
+      { label: t("doors.area"), cell: (area) => renderNameCell(area, unit), sortBy: (area) => area.name },
       {
         label: t("doors.status"),
         cell: renderStatusCell,
@@ -142,7 +199,7 @@ function areaTable(unit, status) {
         onPhone: "unlabelled",
       },
       { label: t("doors.knocked"), cell: renderProgressCell, sortBy: shareKnocked, onPhone: "hidden" },
-      { label: t("doors.doors_left"), cell: renderDoorsCell, sortBy: (area) => area.doors_left, isNumber: true },
+      { label: t("doors.doors_left"), cell: renderDoorsLeftCell, sortBy: (area) => area.doors_left, isNumber: true },
       {
         label: t("doors.round_conversations"),
         cell: (area) => formatNumber(area.conversations),

@@ -12,7 +12,7 @@ import { unitName } from "../../ui/unit_name.js";
 import { phoneName } from "./phone_name.js";
 import { backTo } from "./sections.js";
 import { t } from "./texts/index.js";
-import { withdrawPhone } from "./withdraw.js";
+import { openWithdrawForm } from "./withdraw.js";
 
 /** @typedef {Access["DeviceResponse"]} Device */
 
@@ -39,7 +39,7 @@ export default function phones({ unit }) {
 function renderWithdrawButton(device) {
   const label = t(device.state === "revoked" ? "phones.clean_up" : "phones.withdraw");
   const ariaContext = `${phoneName(device.subject)}, ${unitName(device.unit)}`;
-  return button(label, () => withdrawPhone(device), { variant: "tertiary", ariaContext });
+  return button(label, () => openWithdrawForm(device), { variant: "tertiary", ariaContext });
 }
 
 /**

@@ -15,7 +15,7 @@ import { t } from "./texts/index.js";
  * The time, with its day unless that is today.
  * @param {string} when
  */
-export function formatNear(when) {
+export function formatShortInstant(when) {
   if (dayOf(when) === addDays(today(), 1)) return t("doors.tomorrow", { time: formatTime(when) });
   return dayOf(when) === today() ? formatTime(when) : formatInstant(when);
 }

@@ -1,7 +1,17 @@
-/** Withdraws a volunteer's phone. It can also free its areas and void its reports. */
+/**
+ * The form in which an officer withdraws a volunteer's phone, for example because it is lost or misused.
+ *
+ * Volunteers have no accounts. They open a shared canvass link, which gives their phone a session for reporting the
+ * doors that they knock on. A phone is identified by its `subject`, and has one session for each browser that it uses.
+ *
+ * Withdrawing always revokes the phone's access. The officer can also choose to:
+ *
+ * - free its areas, which are the sets of doors that it has been given, so that other volunteers can get them;
+ * - void its reports, so that they count as never made;
+ * - withdraw every phone that has opened the same link.
+ */
 
 /** @import { Values } from "../../ui/fields.js" */
-/** @import { Device } from "./phones.js" */
 import { getAll, post } from "../../api/client.js";
 import { addDays, dayOf, formatDay, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -10,56 +20,79 @@ import { runMutation } from "../../ui/mutation.js";
 import { phoneName } from "./phone_name.js";
 import { t } from "./texts/index.js";
 
-/** @param {Device} device */
-const revoke = ({ id }) => post("/access/sessions/{session_id}/revoke", { path: { session_id: id }, body: {} });
+/** @typedef {Access["DeviceResponse"]} PhoneSession */
 
 /**
- * Returns the phones of a device's link by subject. Each has the browser that opened it first, which is listed last.
- * @param {Device} device
+ * Returns the first session of each phone that has opened the link, by the phone's subject.
+ *
+ * @param {PhoneSession} session Any session of the link.
  */
-async function fetchPhones({ unit, link_id }) {
-  const devices = await getAll("/access/sessions", { query: { unit, link_id } });
-  return new Map(devices.map((device) => [device.subject, device]));
+async function fetchFirstSessions({ unit, link_id }) {
+  const newestFirst = await getAll("/access/sessions", { query: { unit, link_id } });
+  /** @type {Map<string, PhoneSession>} */
+  const firstSessions = new Map();
+  // An older session of the same phone comes later, and overwrites the newer one.
+  for (const session of newestFirst) firstSessions.set(session.subject, session);
+  return firstSessions;
 }
 
-/** @param {Device} device */
-export const withdrawPhone = (device) =>
+/**
+ * @param {PhoneSession} session Any session of the phone to withdraw.
+ */
+export const openWithdrawForm = (session) =>
+  // `runMutation` shows the error if the sessions cannot be fetched.
   runMutation(async () => {
-    const phones = await fetchPhones(device);
-    const day = formatDay((phones.get(device.subject) ?? device).opened_at);
+    const firstSessions = await fetchFirstSessions(session);
+    const phoneCount = firstSessions.size;
+    const firstSession = firstSessions.get(session.subject) ?? session;
+    const firstDay = formatDay(firstSession.opened_at);
     openFormDialog({
-      title: t("phones.withdraw_title", { name: phoneName(device.subject) }),
+      title: t("phones.withdraw_title", { name: phoneName(session.subject) }),
       submitLabel: t("phones.confirm"),
-      fields: (f) => html`
+      fields: (fields) => html`
         <p>${t("phones.consequence")}</p>
-        ${f.checkbox("areas", t("phones.free_areas"), { value: true })}
-        ${f.checkbox("reports", t("phones.void_reports", { day }))}
-        ${phones.size > 1 ? f.checkbox("link", t("phones.whole_link", { count: phones.size })) : nothing}`,
-      save: (values) => withdrawPhones(device, values),
+        ${fields.checkbox("areas", t("phones.free_areas"), { value: true })}
+        ${fields.checkbox("reports", t("phones.void_reports", { day: firstDay }))}
+        ${phoneCount > 1 ? fields.checkbox("link", t("phones.whole_link", { count: phoneCount })) : nothing}`,
+      save: (values) => withdraw(session, values),
     });
   });
 
 /**
- * Each step can be repeated, so the form stays until all are done.
- * @param {Device} device
+ * Does what the form says. Every request is idempotent, so after a failure halfway the officer can just submit again.
+ *
+ * @param {PhoneSession} session
  * @param {Values} values
  */
-async function withdrawPhones(device, values) {
+async function withdraw(session, values) {
   const isWholeLink = values.isChecked("link");
-  if (isWholeLink)
-    await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: device.link_id }, body: {} });
-  else await revoke(device);
-  // More phones may have opened the link since the form was opened.
-  const phones = await fetchPhones(device);
-  const result = { reports: 0, areas: 0 };
-  for (const phone of isWholeLink ? phones.values() : [phones.get(device.subject) ?? device]) {
-    if (values.isChecked("reports")) result.reports += await voidReports(phone);
-    if (values.isChecked("areas")) result.areas += await freeAreas(phone, values.isChecked("reports"));
+  const shouldVoidReports = values.isChecked("reports");
+  const shouldFreeAreas = values.isChecked("areas");
+  if (isWholeLink) {
+    await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: session.link_id }, body: {} });
+  } else {
+    // The server also revokes the sessions that the phone's other browsers have on this link.
+    await post("/access/sessions/{session_id}/revoke", { path: { session_id: session.id }, body: {} });
   }
-  return { successMessage: t("phones.result", result) };
+  // Fetch again, because more phones may have opened the link since the form was opened.
+  const firstSessions = await fetchFirstSessions(session);
+  const withdrawnSessions = isWholeLink ? firstSessions.values() : [firstSessions.get(session.subject) ?? session];
+  const counts = { reports: 0, areas: 0 };
+  for (const firstSession of withdrawnSessions) {
+    if (shouldVoidReports) counts.reports += await voidReports(firstSession);
+    if (shouldFreeAreas) counts.areas += await freeAreas(firstSession, { areReportsVoided: shouldVoidReports });
+  }
+  return { successMessage: t("phones.result", counts) };
 }
 
-/** @param {Device} phone */
+/**
+ * Voids a phone's reports, one day at a time from the day on which it opened the link. Returns how many they were.
+ *
+ * There are three kinds of report: `visits` (the outcome at one door), `tallies` (an area's totals for a day), and
+ * `conversations` with voters.
+ *
+ * @param {PhoneSession} firstSession
+ */
 async function voidReports({ unit, subject, opened_at }) {
   let count = 0;
   for (let day = dayOf(opened_at); day <= today(); day = addDays(day, 1)) {
@@ -72,12 +105,16 @@ async function voidReports({ unit, subject, opened_at }) {
 }
 
 /**
- * Without its reports, the areas that the phone has marked as done are not done.
- * @param {Device} phone
- * @param {boolean} isVoided
+ * Releases the areas that a phone has now. If its reports are voided, the areas that it has marked as done must be
+ * knocked on again, so they are reopened too. Returns how many areas became free.
+ *
+ * @param {PhoneSession} firstSession
+ * @param {{areReportsVoided: boolean}} options
  */
-async function freeAreas({ unit, subject, opened_at }, isVoided) {
-  const body = { unit, assignee: subject, done_since: isVoided ? opened_at : null };
+async function freeAreas({ unit, subject, opened_at }, { areReportsVoided }) {
+  // The server reopens the areas that the phone has marked as done since this time. Null reopens none.
+  const done_since = areReportsVoided ? opened_at : null;
+  const body = { unit, assignee: subject, done_since };
   const { released, reopened } = await post("/campaign/areas/take-back", { body });
   return released + reopened;
 }

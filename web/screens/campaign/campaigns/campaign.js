@@ -69,7 +69,7 @@ export default function campaignScreen({ path, unit, session }) {
   const tableOfChildren = childTable();
   const tableOfSilent = silentTable();
   /** @param {Shown} campaign */
-  function view(campaign) {
+  function renderContent(campaign) {
     const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
     rows.sort((a, b) => compareTexts(a.name, b.name));
     return html`<div class="split">${renderProgressCard(campaign)}${renderAboutCard(campaign)}</div>
@@ -80,7 +80,10 @@ export default function campaignScreen({ path, unit, session }) {
   return () => {
     const { value } = shown;
     const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
-    return page({ ...heading, back: backTo("results"), ...(value && buttonsOf(value)) }, renderResource(shown, view));
+    return page(
+      { ...heading, back: backTo("results"), ...(value && buttonsOf(value)) },
+      renderResource(shown, renderContent),
+    );
   };
 }
 

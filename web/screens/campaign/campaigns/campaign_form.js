@@ -19,10 +19,10 @@ const DAY = { type: "date", min: "2015-01-01", max: "2099-12-31" };
 /**
  * The method, start and target are asked only for a new campaign. Once it has ended, only its name and text can change.
  * @param {Fields} fields
- * @param {string[]} words The topics to choose from.
+ * @param {string[]} topicChoices The topics to choose from.
  * @param {Stored} [stored]
  */
-function renderCampaignFields(fields, words, stored) {
+function renderCampaignFields(fields, topicChoices, stored) {
   const errorMessage = t("campaigns.impersonal");
   const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
   const end = { ...DAY, value: stored?.ends_on, isOptional: true, errorMessage: t("campaigns.invalid_end") };
@@ -43,7 +43,7 @@ function renderCampaignFields(fields, words, stored) {
       label: t("doors.section.topics"),
       hint: t("campaigns.topics_hint"),
       errorMessage: t("topics.too_many"),
-      words,
+      words: topicChoices,
       values: stored?.topics ?? [],
     })}`;
 }
@@ -71,10 +71,10 @@ export const deleteCampaign = (campaign_id) => remove("/campaign/campaigns/{camp
 export const createCampaign = (unit) =>
   runMutation(async () => {
     const id = newId();
-    const words = await fetchTopics();
+    const topicChoices = await fetchTopics();
     openFormDialog({
       title: t("campaigns.new"),
-      fields: (fields) => renderCampaignFields(fields, words),
+      fields: (fields) => renderCampaignFields(fields, topicChoices),
       save: async (values) => {
         const method = METHODS.find((knownMethod) => knownMethod === values.text("method")) ?? "door_knocking";
         const body = { id, unit, method, starts_on: values.text("starts_on"), ...changeOf(values) };
@@ -88,12 +88,12 @@ export const createCampaign = (unit) =>
 /** @param {Stored} stored */
 export const changeCampaign = (stored) =>
   runMutation(async () => {
-    const words = await fetchTopics();
+    const topicChoices = await fetchTopics();
     const path = { campaign_id: stored.id };
     const before = { name: stored.name, ends_on: stored.ends_on, text: stored.text, topics: stored.topics };
     openFormDialog({
       title: t("campaigns.change_title"),
-      fields: (fields) => renderCampaignFields(fields, words, stored),
+      fields: (fields) => renderCampaignFields(fields, topicChoices, stored),
       save: async (values) => {
         // The form of an ended campaign lacks these two fields, which must not count as emptied.
         const fixed = stored.ended_on ? { ends_on: stored.ends_on, topics: stored.topics } : {};

@@ -50,7 +50,7 @@ export function createCampaignsCard(unit) {
       { label: t("campaigns.of_goal"), cell: (row) => renderShareCell(row, row.progress) },
     ],
   });
-  const view = () => renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }));
+  const renderContent = () => renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }));
   return () =>
-    list.error || list.value?.items.length ? card({ title: t("doors.section.campaigns") }, view()) : nothing;
+    list.error || list.value?.items.length ? card({ title: t("doors.section.campaigns") }, renderContent()) : nothing;
 }

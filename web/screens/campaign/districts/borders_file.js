@@ -11,13 +11,13 @@ import { t } from "../texts/index.js";
 
 const MAX_MEGABYTES = 300;
 
-/** The route is absent without it. */
-export const elections = /** @type {NonNullable<typeof programme.elections>} */ (programme.elections);
+/** The installation's settings for election files. Without them, the districts' screen has no route. */
+export const electionSettings = /** @type {NonNullable<typeof programme.elections>} */ (programme.elections);
 
 /** @type {Layout} */
-export const BORDERS = {
-  code: { label: t("columns.code"), names: elections.code },
-  name: { label: t("columns.name"), names: elections.name },
+export const BORDERS_LAYOUT = {
+  code: { label: t("columns.code"), names: electionSettings.code },
+  name: { label: t("columns.name"), names: electionSettings.name },
 };
 
 /**
@@ -26,7 +26,7 @@ export const BORDERS = {
  * @param {District[]} districts
  * @param {Branch} branch
  */
-export function pickOwn(districts, branch) {
+export function pickDistrictsOfBranch(districts, branch) {
   // As a number, a code loses its leading zero. Codes have an even length.
   const hasLostZero = (/** @type {string} */ code) => branch.code.startsWith("0") && /^[1-9](\d\d)+$/.test(code);
   const own = districts
@@ -44,7 +44,7 @@ export function pickOwn(districts, branch) {
 export async function openBorders(file, remembered) {
   if (file.size > MAX_MEGABYTES * 1e6)
     throw new ValidationError({ file: t("districts.too_large", { limit: MAX_MEGABYTES }) });
-  return featureTable(await readFeatures(file), BORDERS, remembered);
+  return featureTable(await readFeatures(file), BORDERS_LAYOUT, remembered);
 }
 
 /**
@@ -53,7 +53,7 @@ export async function openBorders(file, remembered) {
  * @returns {Campaign["DistrictFeature"][]}
  */
 export function readBorders(table, branch) {
-  const cell = cellReader(table, BORDERS, ["code", "name"]);
+  const cell = cellReader(table, BORDERS_LAYOUT, ["code", "name"]);
   const districts = [];
   for (const [index, row] of table.rows.entries()) {
     const code = cell(row, "code");
@@ -61,6 +61,7 @@ export function readBorders(table, branch) {
     const { type, coordinates } = table.features?.[index]?.geometry ?? {};
     if (code && name && coordinates) districts.push({ code, name, geometry: { type, coordinates } });
   }
-  if (!districts.length) throw new ValidationError({ file: t("districts.no_districts", { source: elections.source }) });
-  return pickOwn(districts, branch);
+  if (!districts.length)
+    throw new ValidationError({ file: t("districts.no_districts", { source: electionSettings.source }) });
+  return pickDistrictsOfBranch(districts, branch);
 }

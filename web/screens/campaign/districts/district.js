@@ -12,9 +12,9 @@ import { runMutation } from "../../../ui/mutation.js";
 import { openAddressForm } from "../import/addresses.js";
 import { deleteAreas } from "../import/area_batch.js";
 import { t } from "../texts/index.js";
-import { elections } from "./borders_file.js";
+import { electionSettings } from "./borders_file.js";
 
-const [party] = elections.party;
+const [party] = electionSettings.party;
 
 /** A district's turnout, the party's share of its votes, and the votes that the party could gain, in the list's order. */
 export const MEASURES = /** @type {const} */ (["turnout", "share", "potential"]);

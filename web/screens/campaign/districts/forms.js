@@ -10,34 +10,39 @@ import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { MappedFile } from "../import/mapped_file.js";
 import { t } from "../texts/index.js";
-import { BORDERS, elections, openBorders, readBorders } from "./borders_file.js";
-import { openResults, RESULTS, readResults } from "./results_file.js";
+import { BORDERS_LAYOUT, electionSettings, openBorders, readBorders } from "./borders_file.js";
+import { openResults, RESULTS_LAYOUT, readResults } from "./results_file.js";
 
-const { source } = elections;
+const { source } = electionSettings;
 
 /**
  * @param {Unit} unit
- * @param {boolean} isReplacing
+ * @param {{isReplacing: boolean}} options
  */
-export function openBordersForm(unit, isReplacing) {
+export function openBordersForm(unit, { isReplacing }) {
   const projection = programme.country.projection ?? "WGS 84";
   const errorMessage = t("districts.bad_borders", { projection });
-  const options = { accept: ".json,.geojson", hint: t("districts.file_hint"), apiNames: ["districts"], errorMessage };
+  const fileOptions = {
+    accept: ".json,.geojson",
+    hint: t("districts.file_hint"),
+    apiNames: ["districts"],
+    errorMessage,
+  };
   const read = (/** @type {Table} */ table) => readBorders(table, unit);
-  const file = new MappedFile(unit.code, { name: "borders", layout: BORDERS, open: openBorders, read });
+  const file = new MappedFile(unit.code, { name: "borders", layout: BORDERS_LAYOUT, open: openBorders, read });
   return openFormDialog({
     title: t("districts.read_borders"),
     isWide: true,
     submitLabel: t("districts.read"),
     fields: (f) => html`${isReplacing ? html`<p>${t("districts.replaces")}</p>` : nothing}
-      ${file.render(f, t("districts.file", { source }), options)}`,
+      ${file.render(f, t("districts.file", { source }), fileOptions)}`,
     save: async () => {
       const body = { unit: unit.code, districts: await file.read() };
       await file.remember();
       const { districts } = await put("/campaign/election-districts", { body });
       const withoutBorder = districts.filter(({ borders }) => !borders.length).length;
-      const refused = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";
-      return { successMessage: t("districts.created", { count: districts.length }) + refused };
+      const borderNote = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";
+      return { successMessage: t("districts.created", { count: districts.length }) + borderNote };
     },
   });
 }
@@ -45,29 +50,29 @@ export function openBordersForm(unit, isReplacing) {
 /** @param {Unit} unit */
 export function openResultsForm(unit) {
   const hint = t("districts.results_hint");
-  const options = {
+  const fileOptions = {
     accept: ".xlsx,.csv,.tsv,.txt",
     hint,
     apiNames: ["results"],
     errorMessage: t("districts.bad_results"),
   };
   const read = (/** @type {Table} */ table) => readResults(table, unit);
-  const file = new MappedFile(unit.code, { name: "results", layout: RESULTS, open: openResults, read });
-  const election = { maxLength: 100, hint: t("districts.election_hint"), errorMessage: t("doors.invalid_text") };
+  const file = new MappedFile(unit.code, { name: "results", layout: RESULTS_LAYOUT, open: openResults, read });
+  const electionOptions = { maxLength: 100, hint: t("districts.election_hint"), errorMessage: t("doors.invalid_text") };
   return openFormDialog({
     title: t("districts.read_results"),
     isWide: true,
     submitLabel: t("districts.read"),
-    fields: (f) => html`${file.render(f, t("districts.file", { source }), options)}
-      ${f.input("election", t("districts.election"), election)}`,
+    fields: (f) => html`${file.render(f, t("districts.file", { source }), fileOptions)}
+      ${f.input("election", t("districts.election"), electionOptions)}`,
     save: async (values) => {
       const { results, unplaced, duplicates } = await file.read();
       await file.remember();
       const body = { unit: unit.code, election: values.text("election"), results };
-      await put("/campaign/election-results", { body }).catch(explainResults);
-      const rest = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
-      const repeated = duplicates ? ` ${t("columns.duplicates", { count: duplicates })}` : "";
-      return { successMessage: t("districts.results_read", { count: results.length }) + rest + repeated };
+      await put("/campaign/election-results", { body }).catch(rethrowAsFileError);
+      const unplacedNote = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
+      const duplicatesNote = duplicates ? ` ${t("columns.duplicates", { count: duplicates })}` : "";
+      return { successMessage: t("districts.results_read", { count: results.length }) + unplacedNote + duplicatesNote };
     },
   });
 }
@@ -76,7 +81,7 @@ export function openResultsForm(unit) {
  * Rethrows the error, as ValidationError if it lists districts that suggest a file from another election.
  * @param {unknown} error
  */
-function explainResults(error) {
+function rethrowAsFileError(error) {
   const names = error instanceof ApiError ? error.more.districts : undefined;
   if (!Array.isArray(names)) throw error;
   throw new ValidationError({ file: t("districts.other_election", { count: names.length, name: names[0] }) });

@@ -35,7 +35,7 @@ export class DistrictMap {
       const shade =
         typeof value === "number" ? LIGHTEST + ((DARKEST - LIGHTEST) * (value - low)) / (high - low || 1) : 0;
       return svg`<path d=${path} fill-opacity=${shade} ?data-suggested=${suggested.includes(district)}
-        @click=${() => this.onChoose(district)}><title>${describe(district)}</title></path>`;
+        @click=${() => this.onChoose(district)}><title>${describeDistrict(district)}</title></path>`;
     };
     // The suggested come last, so that no neighbour covers their outline.
     const ordered = [...districts.filter((district) => !suggested.includes(district)), ...suggested];
@@ -64,7 +64,7 @@ export class DistrictMap {
 }
 
 /** @param {District} district */
-function describe(district) {
+function describeDistrict(district) {
   const measures = MEASURES.filter((measure) => typeof district[measure] === "number");
   const lines = measures.map((measure) => `${measureLabel(measure)}: ${formatMeasure(measure, district[measure])}`);
   return [district.name, ...lines].join("\n");

@@ -10,7 +10,7 @@ import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { UNKNOWN } from "./address_list.js";
 import { HEADERS } from "./address_words.js";
-import { fetchSheets } from "./sheets.js";
+import { readSheets } from "./sheets.js";
 import { featureTable, findTable, tagsOf } from "./tables.js";
 import { readFeatures, readText } from "./text_files.js";
 
@@ -20,7 +20,7 @@ const MAX_MEGABYTES = 100;
  * The fields that a column can hold, with the headers that suggest each.
  * @type {Layout}
  */
-export const ADDRESSES = Object.fromEntries(
+export const ADDRESS_LAYOUT = Object.fromEntries(
   /** @type {(keyof typeof HEADERS)[]} */ (Object.keys(HEADERS)).map((field) => [
     field,
     { label: t(`columns.${field}`), names: HEADERS[field].split(/,\s+/), isRepeatable: field === "other" },
@@ -48,10 +48,10 @@ export async function openAddresses(file, remembered) {
     throw new ValidationError({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
   const isJson = /^\s*\{/.test(await readText(file.slice(0, 100)));
   if (isJson) return openGeoJson(file, remembered);
-  const sheets = await fetchSheets(file);
-  const table = findTable(sheets, ADDRESSES, remembered);
+  const sheets = await readSheets(file);
+  const table = findTable(sheets, ADDRESS_LAYOUT, remembered);
   const hasKnownHeader = table.columns.some(({ field }) => field);
-  if (hasKnownHeader) return withoutRowNumbers(table);
+  if (hasKnownHeader) return unmapRowNumbers(table);
   const rows = sheets[0].filter((row) => row.some(Boolean));
   // A first row of several cells without any digit cannot be an address, so it is a header whose words we do not know.
   // The officer then chooses the fields.
@@ -68,7 +68,7 @@ async function openGeoJson(file, remembered) {
   const isOpenStreetMap = features.some((feature) => tagsOf(feature)["addr:housenumber"]);
   // OpenStreetMap has hundreds of other tags, and some name people.
   const isColumn = (/** @type {string} */ tag) => !isOpenStreetMap || tag.startsWith("addr:");
-  return featureTable(features, ADDRESSES, remembered, isColumn);
+  return featureTable(features, ADDRESS_LAYOUT, remembered, isColumn);
 }
 
 /**
@@ -93,7 +93,7 @@ function tableWithoutHeader(rows) {
  * @param {Table} table
  * @returns {Table}
  */
-function withoutRowNumbers(table) {
+function unmapRowNumbers(table) {
   const street = table.columns.findIndex(({ field }) => field === "street");
   const number = table.columns.findIndex(({ field }) => field === "number");
   const countsRows = table.rows.every((row, index) => Number(row[number]) === index + 1);

@@ -36,23 +36,23 @@ export const removeSpaces = (text) => text.replace(/(\d)\s+(?=\d)|\s+/g, (_, dig
  * Ignores case and spacing, except between two numbers.
  * @param {string} text
  */
-export const plain = (text) => removeSpaces(text.toLowerCase());
+export const normaliseAddress = (text) => removeSpaces(text.toLowerCase());
 
 /** @param {Address} address */
-const keyOf = ({ street, number }) => plain(`${street} ${number}`);
+const keyOf = ({ street, number }) => normaliseAddress(`${street} ${number}`);
 
 /**
  * A postcode can be written with or without a space.
  * @param {string} part
  */
-const compact = (part) => part.toLowerCase().replaceAll(" ", "");
+const normaliseLocality = (part) => part.toLowerCase().replaceAll(" ", "");
 
 /** @type {(a: number[], b: number[]) => number} */
 const metresBetween = ([x1, y1], [x2, y2]) =>
   Math.hypot((x2 - x1) * Math.cos((y1 * Math.PI) / 180), y2 - y1) * METRES_PER_DEGREE;
 
 /** @type {(a: Address, b: Address, part: (typeof LOCALITY_PARTS)[number]) => boolean} */
-const hasSame = (a, b, part) => compact(a.locality[part]) === compact(b.locality[part]);
+const hasSame = (a, b, part) => normaliseLocality(a.locality[part]) === normaliseLocality(b.locality[part]);
 
 /**
  * Whether two rows with the same street and number can be one entrance. An empty cell agrees with anything.
@@ -100,8 +100,8 @@ function mergeRows(rows) {
  */
 export function writeLines(groups, isGeoJson) {
   const entrances = groups.map(mergeRows);
-  const towns = new Set(entrances.map(({ locality }) => compact(locality.town)).filter(Boolean));
-  const ordered = isGeoJson ? byStreet(entrances) : entrances;
+  const towns = new Set(entrances.map(({ locality }) => normaliseLocality(locality.town)).filter(Boolean));
+  const ordered = isGeoJson ? orderByStreet(entrances) : entrances;
   return ordered.flatMap((entrance) => {
     const sameNumber = entrances.filter((other) => other.key === entrance.key);
     const label = labelOf(entrance, sameNumber, towns.size > 1);
@@ -158,7 +158,7 @@ function groupStreets(entrances) {
   for (const entrance of [...entrances].sort((a, b) => compareTexts(a.number, b.number))) {
     // A street of the same name in another town is another street. An address without a town joins one of them.
     const town = entrance.locality.town || townOfStreet.get(entrance.street) || "";
-    const key = compact(`${entrance.street};${town}`);
+    const key = normaliseLocality(`${entrance.street};${town}`);
     streets.set(key, [...(streets.get(key) ?? []), entrance]);
   }
   return [...streets.values()];
@@ -169,7 +169,7 @@ function groupStreets(entrances) {
  * from the list in order, so short streets then share an area with their neighbours.
  * @param {Entrance[]} entrances
  */
-function byStreet(entrances) {
+function orderByStreet(entrances) {
   const remaining = groupStreets(entrances).sort(([a], [b]) => a.point[0] - b.point[0]);
   const ordered = remaining.shift() ?? [];
   while (remaining.length) {

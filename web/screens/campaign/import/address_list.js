@@ -4,11 +4,11 @@ import { ValidationError } from "../../../ui/errors.js";
 import { MAX_DOORS, readEntrance } from "../floors.js";
 import { t } from "../texts/index.js";
 /** @import { Entrance } from "../floors.js" */
-import { COUNTED } from "./address_words.js";
+import { WITH_FLAT_COUNT } from "./address_words.js";
 
 /**
  * An entrance of the list.
- * @typedef {object} Listed
+ * @typedef {object} ListedAddress
  * @property {number} line The number of its first line, for error messages.
  * @property {Entrance} entrance
  * @property {boolean} isDoubtful Whether it is counted as one door, but looks like several, such as "Storgatan 2-10".
@@ -21,8 +21,8 @@ const MAX_LABEL = 100;
 /** A first line that only names the column, such as "Address" or "Gatuadress". */
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** Matches "Storgatan 4 lgh 1101". The first two digits are the floor: 10 is the ground floor, and 11 the next. */
-export const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
-const ENTRANCE_FLOOR = 10;
+export const WITH_FLAT_NUMBER = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
+const GROUND_FLOOR = 10;
 /** Matches "Storgatan 4" and "Storgatan 4B", but not "Storgatan 2-10", "Storgatan 4 A-C" or "Storgatan". */
 const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 
@@ -52,7 +52,7 @@ function cellsOf(text) {
  */
 function entranceOfFlats(label, flats) {
   const levels = [...new Set(flats)].map((flat) => Number(flat.slice(0, 2)));
-  const lowest = Math.min(ENTRANCE_FLOOR, ...levels);
+  const lowest = Math.min(GROUND_FLOOR, ...levels);
   const length = Math.max(...levels) - lowest + 1;
   const counts = Array.from({ length }, (_, index) => levels.filter((level) => level === lowest + index).length);
   return readEntrance(label, length, counts.join(" "));
@@ -81,9 +81,9 @@ function entranceOfDoors(label, doors) {
  */
 function parseLine(text) {
   const [address, floors, doors, ...surplus] = cellsOf(text);
-  const withTotal = floors || doors ? null : COUNTED.exec(address);
+  const withTotal = floors || doors ? null : WITH_FLAT_COUNT.exec(address);
   const building = withTotal?.[1] ?? address;
-  const withFlat = FLAT.exec(building);
+  const withFlat = WITH_FLAT_NUMBER.exec(building);
   const label = withFlat?.[1] ?? building;
   return { label, floors, doors, total: withTotal?.[2], flat: withFlat?.[2], surplus };
 }
@@ -106,12 +106,12 @@ function entranceOf({ label, floors, doors, total, flat, surplus }, flats) {
 /**
  * Returns the entrances in the list's order. Throws ValidationError for the first line that is wrong.
  * @param {string} list
- * @returns {Listed[]}
+ * @returns {ListedAddress[]}
  */
 export function readAddresses(list) {
   const lines = list.trimEnd().split(/\r\n?|\n/);
   if (lines.length > MAX_LINES) throw new ValidationError({ list: t("addresses.too_long", { limit: MAX_LINES }) });
-  /** @type {Map<string, Listed>} */
+  /** @type {Map<string, ListedAddress>} */
   const listed = new Map();
   for (const [index, text] of lines.entries()) {
     const isBlank = /^[\s;,]*$/.test(text);

@@ -15,9 +15,9 @@
 import { boundsOfBorders } from "../../../canvass/outline.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
-import { ADDRESSES } from "./address_file.js";
+import { ADDRESS_LAYOUT } from "./address_file.js";
 import { groupEntrances, removeSpaces, SINGLE_DOOR, writeLines } from "./address_lines.js";
-import { FLAT, MAX_LINES, UNKNOWN } from "./address_list.js";
+import { MAX_LINES, UNKNOWN, WITH_FLAT_NUMBER } from "./address_list.js";
 import { cellReader, tagsOf } from "./tables.js";
 
 /**
@@ -52,7 +52,7 @@ export function listAddresses(table, borders) {
   const isGeoJson = Boolean(table.features);
   const all = readRows(table);
   if (!all.some(({ street }) => street)) throw new ValidationError({ file: t("addresses.no_tags") });
-  const inside = isGeoJson && borders.length ? all.filter(isWithin(borders)) : all;
+  const inside = isGeoJson && borders.length ? all.filter(createBorderTest(borders)) : all;
   const usable = inside.filter(({ street }) => street);
   if (!usable.length) throw new ValidationError({ file: t("addresses.none_inside", { count: all.length }) });
   const entrances = groupEntrances(usable);
@@ -74,7 +74,7 @@ export function listAddresses(table, borders) {
 function readRows(table) {
   const hasVillages = table.columns.some(({ field }) => field === "village");
   const requiredFields = hasVillages ? [] : ["street"];
-  const cell = cellReader(table, ADDRESSES, requiredFields);
+  const cell = cellReader(table, ADDRESS_LAYOUT, requiredFields);
   return table.rows.flatMap((row, index) => {
     // In the list, a semicolon ends the address.
     const text = (/** @type {string} */ field) =>
@@ -109,13 +109,13 @@ function duplicatesDiffer(entrance, column) {
  * @type {(streetCell: string, flatCell: string) => {street: string, flat: string}}
  */
 function readStreetAndFlat(streetCell, flatCell) {
-  const match = FLAT.exec(streetCell);
+  const match = WITH_FLAT_NUMBER.exec(streetCell);
   if (match) return { street: match[1], flat: match[2] };
   return { street: streetCell, flat: flatCell.replace(/^(lgh\.?|flat) ?(?=\d{4}$)/i, "") };
 }
 
 /** @type {(floors: string, doors: string) => Address["doors"]} */
-function writeDoors(floors, doors) {
+function formatFloorsAndDoors(floors, doors) {
   if (floors === UNKNOWN) return UNKNOWN;
   return floors || doors ? `${floors || 1}; ${doors || 1}` : "";
 }
@@ -135,7 +135,7 @@ function readAddress(text, row) {
     number: removeSpaces(`${text("number")} ${text("letter")}`),
     flat,
     locality: { town: text("town"), village, other: text("other"), postcode: text("postcode") },
-    doors: writeDoors(text("floors"), text("doors")),
+    doors: formatFloorsAndDoors(text("floors"), text("doors")),
     point: point.every(Number.isFinite) ? point : [],
     row,
   };
@@ -168,7 +168,7 @@ function addressesOfFeature(address, feature) {
  * odd number of times.
  * @param {Borders} borders
  */
-function isWithin(borders) {
+function createBorderTest(borders) {
   const [west, south, east, north] = boundsOfBorders(borders);
   const rings = borders.flatMap(({ coordinates }) => coordinates);
   const edges = rings.flatMap((ring) => ring.slice(1).map((end, index) => [...ring[index], ...end]));

@@ -18,5 +18,5 @@ export const HEADERS = {
 };
 
 /** An address with its number of doors, such as `Storgatan 6, 12 lgh`. */
-export const COUNTED =
+export const WITH_FLAT_COUNT =
   /^(.*?\d.*?)[, ]+\(?([1-9]\d{0,2}) ?(?:st\.? )?(?:lgh|lägenheter|dörrar|flats|apartments|doors)\.?\)?$/i;

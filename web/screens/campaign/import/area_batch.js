@@ -4,13 +4,13 @@
  */
 
 /** @import { Area } from "../status.js" */
-/** @import { Listed } from "./address_list.js" */
+/** @import { ListedAddress } from "./address_list.js" */
 /** @import { Size } from "./area_plan.js" */
 import { getAll, patch, post, remove } from "../../../api/client.js";
 import { ApiError, hasErrorCode, newId } from "../../../api/requests.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
-import { plain } from "./address_lines.js";
+import { normaliseAddress } from "./address_lines.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 
 /**
@@ -52,15 +52,17 @@ export class AreaBatch {
   /**
    * Divides the addresses into areas, and stores them. It skips the addresses that the election district's areas already
    * have, so that no door is knocked twice.
-   * @param {Listed[]} listed
+   * @param {ListedAddress[]} listed
    * @param {Choices} choices
    */
   async store(listed, choices) {
     // An earlier attempt may have failed halfway, and have been unable to clean up.
     await this.#deleteCreated();
     const existing = await this.#fetchAreasWithAddresses();
-    const takenLabels = new Set(existing.flatMap(({ entrances }) => entrances.map(({ label }) => plain(label))));
-    const newAddresses = listed.filter(({ entrance }) => !takenLabels.has(plain(entrance.label)));
+    const takenLabels = new Set(
+      existing.flatMap(({ entrances }) => entrances.map(({ label }) => normaliseAddress(label))),
+    );
+    const newAddresses = listed.filter(({ entrance }) => !takenLabels.has(normaliseAddress(entrance.label)));
     if (!newAddresses.length) throw new ValidationError({ list: t("addresses.all_known") });
     const groups = planAreas(newAddresses, choices.size, choices.isByDoor);
     try {
@@ -88,7 +90,7 @@ export class AreaBatch {
 
   /**
    * Stores an area for each group of addresses. If two areas exist already, the new ones are "Centrum 3" and so on.
-   * @param {Listed[][]} groups
+   * @param {ListedAddress[][]} groups
    * @param {Choices} choices
    * @param {number} existingCount
    */
@@ -111,7 +113,7 @@ export class AreaBatch {
           await patch("/campaign/areas/{area_id}", { path: { area_id: emptyArea.id }, body });
         else await this.#create(body);
       } catch (error) {
-        throw errorAtList(error, group);
+        throw toListFieldError(error, group);
       }
     }
   }
@@ -135,9 +137,9 @@ export class AreaBatch {
 /**
  * Turns a refusal of an area's entrances into an error at the form's field `list`. Returns any other error unchanged.
  * @param {unknown} error
- * @param {Listed[]} group The area's addresses.
+ * @param {ListedAddress[]} group The area's addresses.
  */
-function errorAtList(error, group) {
+function toListFieldError(error, group) {
   if (!(error instanceof ApiError)) return error;
   const field = Object.keys(error.errors).find((name) => name.startsWith("entrances"));
   if (!field) return error;

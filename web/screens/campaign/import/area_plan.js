@@ -5,7 +5,7 @@
  * limits mix, so with room for 50 doors or 10 addresses, an area is also full with 25 doors and 5 uncounted addresses.
  */
 
-/** @import { Listed } from "./address_list.js" */
+/** @import { ListedAddress } from "./address_list.js" */
 import { countDoors } from "../floors.js";
 
 /**
@@ -15,12 +15,12 @@ import { countDoors } from "../floors.js";
 
 const MAX_ENTRANCES = 100;
 
-/** @param {Listed} address */
+/** @param {ListedAddress} address */
 export const hasUnknownDoors = ({ entrance }) => !entrance.floors;
 
 /**
  * The words of an address without its number.
- * @param {Listed} listed
+ * @param {ListedAddress} listed
  */
 const streetOf = ({ entrance }) =>
   entrance.label
@@ -31,10 +31,10 @@ const streetOf = ({ entrance }) =>
 
 /**
  * Returns the runs of lines that have the same street.
- * @param {Listed[]} listed
+ * @param {ListedAddress[]} listed
  */
-function streetsOf(listed) {
-  /** @type {Listed[][]} */
+function groupByStreet(listed) {
+  /** @type {ListedAddress[][]} */
   const streets = [];
   for (const [index, address] of listed.entries()) {
     if (!index || streetOf(address) !== streetOf(listed[index - 1])) streets.push([]);
@@ -46,7 +46,7 @@ function streetsOf(listed) {
 /**
  * Divides entrances into areas, in order. Only a street that is larger than an area is divided, and then evenly: with
  * room for 50 doors, a street of 60 houses becomes 30 and 30, not 50 and 10.
- * @param {Listed[]} listed
+ * @param {ListedAddress[]} listed
  * @param {Size} size
  */
 export function divide(listed, size) {
@@ -55,12 +55,13 @@ export function divide(listed, size) {
   const capacity = size.doors * size.addresses;
   const doorWeight = size.addresses;
   const unknownAddressWeight = size.doors;
-  const weightOf = (/** @type {Listed} */ { entrance }) => countDoors(entrance) * doorWeight || unknownAddressWeight;
-  const weigh = (/** @type {Listed[]} */ group) => group.reduce((sum, address) => sum + weightOf(address), 0);
-  const fits = (/** @type {Listed[]} */ group) => weigh(group) <= capacity && group.length <= MAX_ENTRANCES;
-  /** @type {Listed[][]} */
+  const weightOf = (/** @type {ListedAddress} */ { entrance }) =>
+    countDoors(entrance) * doorWeight || unknownAddressWeight;
+  const weigh = (/** @type {ListedAddress[]} */ group) => group.reduce((sum, address) => sum + weightOf(address), 0);
+  const fits = (/** @type {ListedAddress[]} */ group) => weigh(group) <= capacity && group.length <= MAX_ENTRANCES;
+  /** @type {ListedAddress[][]} */
   const areas = [];
-  for (const street of streetsOf(listed)) {
+  for (const street of groupByStreet(listed)) {
     const last = areas[areas.length - 1];
     if (last && fits([...last, ...street])) {
       last.push(...street);
@@ -86,7 +87,7 @@ export function divide(listed, size) {
 /**
  * Divides entrances into areas. With `isByDoor`, entrances whose doors are unknown get areas of their own, so that the
  * other areas can be reported door by door.
- * @param {Listed[]} listed
+ * @param {ListedAddress[]} listed
  * @param {Size} size
  * @param {boolean} isByDoor
  */

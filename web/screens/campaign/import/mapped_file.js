@@ -1,4 +1,4 @@
-/** The part of a form that reads a file, lets the officer map its columns, and remembers the answers for the unit. */
+/** The part of a form that reads a file, lets the officer map its columns, and remembers those choices for the unit. */
 
 /** @import { Fields } from "../../../ui/fields.js" */
 /** @import { Layout, Remembered, Table } from "./tables.js" */
@@ -18,7 +18,7 @@ import { t } from "../texts/index.js";
  * @property {(table: Table) => Content} read Throws ValidationError if the table cannot be used as it is mapped.
  */
 
-const MAX_HEADER = 200;
+const MAX_HEADER_LENGTH = 200;
 
 /** @template Content */
 export class MappedFile {
@@ -33,7 +33,7 @@ export class MappedFile {
    * The officer's own choices, by header.
    * @type {Map<string, string>}
    */
-  #answers = new Map();
+  #choices = new Map();
   #needsMapping = false;
   #isOpening = false;
 
@@ -71,9 +71,9 @@ export class MappedFile {
   /** Stores the officer's choices for the unit's next file. */
   async remember() {
     // Without a header, a column's number says nothing about the next file.
-    if (!this.#answers.size || this.#table?.lacksHeader) return;
-    const answers = [...this.#answers].filter(([header]) => header.length <= MAX_HEADER);
-    const columns = answers.map(([header, field]) => ({ header: header.replace(/\s+/g, " "), field: field || null }));
+    if (!this.#choices.size || this.#table?.lacksHeader) return;
+    const choices = [...this.#choices].filter(([header]) => header.length <= MAX_HEADER_LENGTH);
+    const columns = choices.map(([header, field]) => ({ header: header.replace(/\s+/g, " "), field: field || null }));
     await put("/membership/column-mappings", { body: { unit: this.unit, reader: this.reader.name, columns } });
   }
 
@@ -86,7 +86,7 @@ export class MappedFile {
     /** @type {(index: number, field: string) => void} */
     const change = (index, field) => {
       columns[index].field = field;
-      this.#answers.set(columns[index].name, field);
+      this.#choices.set(columns[index].name, field);
       this.#check(f);
     };
     const used = columns.filter(({ field }) => field).length;
@@ -103,7 +103,7 @@ export class MappedFile {
     this.#isOpening = Boolean(opening);
     this.#table = null;
     this.#needsMapping = false;
-    this.#answers.clear();
+    this.#choices.clear();
     f.errors.clear();
     rerender();
     // `#check` awaits the same promise below, and shows its error.

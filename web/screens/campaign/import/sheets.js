@@ -84,7 +84,7 @@ function readRow(xml, strings) {
  * @param {File} file
  * @returns {Promise<Sheet[]>}
  */
-async function fetchWorkbook(file) {
+async function readWorkbook(file) {
   const { unzipSync } = await import("../../../lib/fflate/browser.js");
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {
     filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS_PATH || SHEET_PATH.test(part.name)),
@@ -129,10 +129,10 @@ function readCsv(text) {
  * @param {File} file
  * @returns {Promise<Sheet[]>}
  */
-export async function fetchSheets(file) {
+export async function readSheets(file) {
   const isZip = (await file.slice(0, 4).text()) === "PK\x03\x04";
   const text = isZip ? "" : await readText(file);
-  const sheets = isZip ? await fetchWorkbook(file).catch(() => []) : [readCsv(text)];
+  const sheets = isZip ? await readWorkbook(file).catch(() => []) : [readCsv(text)];
   const filled = sheets.filter((rows) => rows.some((row) => row.some(Boolean)));
   const isBinary = text.includes("\0");
   if (!filled.length || isBinary) throw new ValidationError({ file: t("columns.not_a_table") });

@@ -28,19 +28,19 @@ import { t } from "../texts/index.js";
  * @typedef {{columns: Column[], rows: Sheet, features?: any[], lacksHeader?: boolean}} Table
  */
 
-const MAX_HEADER_ROW = 20;
+const ROWS_SEARCHED_FOR_HEADER = 20;
 const MAX_EXAMPLES = 5;
 const MAX_LISTED = 25;
 
 /** @param {string} name */
-const plain = (name) => name.toLowerCase().replace(/[\s_.-]/g, "");
+const normaliseHeader = (name) => name.toLowerCase().replace(/[\s_.-]/g, "");
 
 /**
  * Returns a test for any of the names, which ignores case and spacing.
  * @param {string[]} names
  */
 export const isNamed = (names) => (/** @type {string} */ name) =>
-  names.some((knownName) => plain(knownName) === plain(name));
+  names.some((knownName) => normaliseHeader(knownName) === normaliseHeader(name));
 
 /**
  * Lists some distinct values, to say what was found in a file.
@@ -109,7 +109,7 @@ export function findTable(sheets, layout, remembered) {
   const names = Object.values(layout).flatMap((field) => field.names);
   const isKnown = isNamed([...names, ...remembered.map(({ header }) => header)]);
   const candidates = sheets.flatMap((sheet) =>
-    sheet.slice(0, MAX_HEADER_ROW).map((row, index) => {
+    sheet.slice(0, ROWS_SEARCHED_FOR_HEADER).map((row, index) => {
       const filled = row.filter(Boolean);
       // A known header such as "Turnout" can also be a cell in a row of data, so a row with numbers counts as having none.
       const hasNumbers = filled.some((cell) => /^\d+$/.test(cell));

@@ -1,4 +1,4 @@
-/** The dialogs in which an officer writes and changes a petition. */
+/** The dialogs in which an officer writes and changes a petition, and what else the petitions' screens share. */
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 import { get, patch, post } from "../../../api/client.js";
@@ -26,7 +26,8 @@ export const renderPetitionStatusTag = ({ is_open }) =>
   is_open ? tag(t("petitions.open"), "success") : tag(t("petitions.closed"));
 
 /** @type {(petition_id: string, body: Membership["PetitionPatch"]) => Promise<unknown>} */
-const save = (petition_id, body) => patch("/membership/petitions/{petition_id}", { path: { petition_id }, body });
+const patchPetition = (petition_id, body) =>
+  patch("/membership/petitions/{petition_id}", { path: { petition_id }, body });
 
 /**
  * @param {Fields} fields
@@ -38,7 +39,7 @@ const renderWordingFields = (fields, petition) => html`
   ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, maxLength: 200, hint: t("petitions.recipient_hint") })}`;
 
 /** @type {(fields: Fields, value: string) => unknown} */
-const lastDayField = (fields, value) =>
+const renderLastDayField = (fields, value) =>
   fields.input("last_day", t("petitions.last_day"), {
     type: "date",
     value,
@@ -54,12 +55,12 @@ const wordingOf = (values) => ({
 });
 
 /** @param {string} unit */
-export function createPetition(unit) {
+export function openNewPetitionForm(unit) {
   const id = newId();
   return openFormDialog({
     title: t("petitions.new"),
     submitLabel: t("petitions.publish"),
-    fields: (fields) => html`${renderWordingFields(fields)}${lastDayField(fields, addDays(today(), 60))}
+    fields: (fields) => html`${renderWordingFields(fields)}${renderLastDayField(fields, addDays(today(), 60))}
       <p class="soft">${t("petitions.new_about")}</p>`,
     save: async (values) => {
       const body = { id, unit, ...wordingOf(values), last_day: values.text("last_day") };
@@ -73,30 +74,30 @@ export function createPetition(unit) {
  * Once somebody has signed, `online` or on `paper`, the wording is fixed, and only the last day can change.
  * @param {Petition} petition
  */
-export function changePetition(petition) {
+export function openChangeForm(petition) {
   const isSigned = petition.online + petition.paper > 0;
   return openFormDialog({
     title: t("petitions.change"),
     fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : renderWordingFields(fields, petition)}
-      ${lastDayField(fields, petition.last_day)}`,
+      ${renderLastDayField(fields, petition.last_day)}`,
     save: async (values) => {
       const typed = { ...petition, ...(!isSigned && wordingOf(values)), last_day: values.text("last_day") };
       const { changes, earlier } = diffValues(petition, typed);
-      await save(petition.id, changes);
-      return { successMessage: t("petitions.saved"), undo: () => save(petition.id, earlier) };
+      await patchPetition(petition.id, changes);
+      return { successMessage: t("petitions.saved"), undo: () => patchPetition(petition.id, earlier) };
     },
   });
 }
 
 /** @param {Petition} petition */
-export function countPaper({ id, paper }) {
+export function openPaperCountForm({ id, paper }) {
   const options = { type: "number", value: paper || null, min: 0, max: 1_000_000, hint: t("petitions.paper_hint") };
   return openFormDialog({
     title: t("petitions.count_paper"),
     fields: (fields) => fields.input("paper", t("petitions.paper_total"), options),
     save: async (values) => {
-      await save(id, { paper: values.number("paper") });
-      return { successMessage: t("petitions.saved"), undo: () => save(id, { paper }) };
+      await patchPetition(id, { paper: values.number("paper") });
+      return { successMessage: t("petitions.saved"), undo: () => patchPetition(id, { paper }) };
     },
   });
 }
@@ -114,7 +115,7 @@ export function closePetition({ id }) {
  * The outcome is mailed to those who signed online, unless their details were deleted after `names_until`.
  * @param {Petition} petition
  */
-export function writeOutcome({ id, online, names_until }) {
+export function openOutcomeForm({ id, online, names_until }) {
   const isMailed = online > 0 && today() <= names_until;
   const hint = t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed");
   return openFormDialog({

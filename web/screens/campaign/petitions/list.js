@@ -50,10 +50,10 @@ export default function listScreen({ path: { id: petition_id = "" } }) {
   const renderLine = (row) =>
     html`<li>${row.name} ${button(t("petitions.remove"), () => remove(row), { ...options, ariaContext: row.name })}</li>`;
   /** @type {(shown: Petition, rows: Signature[]) => unknown} */
-  const view = (shown, rows) => html`<p class="soft">${t("petitions.list_about")}</p>
+  const renderList = (shown, rows) => html`<p class="soft">${t("petitions.list_about")}</p>
     ${renderSheet(shown, "names", html`<p class="prose">${spellOutLinks(shown.text)}</p>${renderSummary(shown, rows.length)}<ol>${rows.map(renderLine)}</ol>`)}`;
   const renderContent = () =>
-    renderResource(petition, (shown) => renderResource(signatures, (rows) => view(shown, rows)));
+    renderResource(petition, (shown) => renderResource(signatures, (rows) => renderList(shown, rows)));
   return () =>
     renderSheetPage(t("petitions.list"), petition_id, Boolean(petition.value && signatures.value), renderContent());
 }

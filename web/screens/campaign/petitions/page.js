@@ -11,7 +11,7 @@ import { Table } from "../../../ui/table.js";
 import { buildUrl } from "../../../ui/url.js";
 import { renderSectionPage } from "../sections.js";
 import { t } from "../texts/index.js";
-import { createPetition, renderPetitionStatusTag } from "./forms.js";
+import { openNewPetitionForm, renderPetitionStatusTag } from "./forms.js";
 
 /** @type {Screen} */
 export default function petitions({ unit }) {
@@ -31,7 +31,10 @@ export default function petitions({ unit }) {
       { label: t("petitions.signatures"), cell: (row) => formatNumber(row.online + row.paper), isNumber: true },
     ],
   });
-  const actions = button(t("petitions.new"), () => createPetition(unit.code), { icon: "plus", variant: "primary" });
+  const actions = button(t("petitions.new"), () => openNewPetitionForm(unit.code), {
+    icon: "plus",
+    variant: "primary",
+  });
   const renderContent = () => renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }));
   return () => renderSectionPage({ actions, guide: "petition" }, card({}, renderContent()));
 }

@@ -1,4 +1,12 @@
-/** `/petitions/{id}`: a petition's counts, its link, and what remains to be done. */
+/**
+ * `/petitions/{id}`: where officers follow a petition, which is a public demand that anybody can sign.
+ *
+ * People sign `online` on the petition's public page, or on `paper`, for which an officer types in the total. The
+ * signers' details are deleted after the day `names_until`. Officers can publish `updates` along the way and, once the
+ * petition is closed, its `outcome`, which tells what came of it.
+ *
+ * Closing only stops new signatures. A takedown replaces published text with the word "Removed", for good.
+ */
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
@@ -14,20 +22,22 @@ import { copyableLink } from "../../../ui/share.js";
 import { buildUrl } from "../../../ui/url.js";
 import { renderNumbers } from "../figures.js";
 import { t } from "../texts/index.js";
-import "../sections.js"; // Loads doors.css.
+import "../sections.js"; // Loads doors.css, which styles the numbers.
 import {
-  changePetition,
   closePetition,
-  countPaper,
   fetchPetition,
+  openChangeForm,
+  openOutcomeForm,
+  openPaperCountForm,
   publicUrl,
   renderPetitionStatusTag,
-  writeOutcome,
 } from "./forms.js";
 import { renderUpdatesCard } from "./updates.js";
 
+const MAX_EXCERPT_LENGTH = 80;
+
 /** @param {Petition} petition */
-function renderCountsCard(petition) {
+function renderSignaturesCard(petition) {
   const { id, online, paper, names_until } = petition;
   const counts = renderNumbers([
     [t("petitions.total"), online + paper],
@@ -35,28 +45,29 @@ function renderCountsCard(petition) {
     [t("petitions.paper"), paper],
   ]);
   const hasNames = today() <= names_until;
+  const namesNote = hasNames ? t("petitions.kept_until", { day: formatDay(names_until) }) : t("petitions.deleted");
   return card(
     { title: t("petitions.signatures") },
     html`${counts}
       <div class="buttons">
-        ${button(t("petitions.count_paper"), () => countPaper(petition))}
+        ${button(t("petitions.count_paper"), () => openPaperCountForm(petition))}
         ${hasNames ? button(t("petitions.list"), buildUrl(`/petitions/${id}/list`)) : nothing}
       </div>
-      <p class="soft">${hasNames ? t("petitions.kept_until", { day: formatDay(names_until) }) : t("petitions.deleted")}</p>`,
+      <p class="soft">${namesNote}</p>`,
   );
 }
 
 /** @param {Petition} petition */
-function renderAboutCard(petition) {
+function renderPublicPageCard(petition) {
   const url = publicUrl(petition);
-  const pairs = descriptionList([
+  const details = descriptionList([
     [t("doors.status"), renderPetitionStatusTag(petition)],
     [t("petitions.last_day"), formatDay(petition.last_day)],
     [t("petitions.recipient"), petition.recipient],
   ]);
   return card(
     { title: t("petitions.public_page"), actions: html`<a href=${url}>${t("action.open")}</a>` },
-    html`${copyableLink(url)}<p class="prose">${withLinks(petition.text)}</p>${pairs}`,
+    html`${copyableLink(url)}<p class="prose">${withLinks(petition.text)}</p>${details}`,
   );
 }
 
@@ -65,6 +76,7 @@ function renderPetitionPicture({ id, picture, is_open }) {
   const path = { petition_id: id };
   return renderPictureCard({
     picture,
+    // Without a picture, the card shows a pattern that is generated from the seed, with the icon in it.
     seed: id,
     icon: "pen-line",
     canUpload: is_open,
@@ -74,51 +86,78 @@ function renderPetitionPicture({ id, picture, is_open }) {
 }
 
 /** @param {Petition} petition */
-function renderTakedown({ id, updates, outcome }) {
-  /** @type {[string, string][]} */
-  const parts = updates.map((update) => [
-    update.id,
-    `${formatDay(update.written_on)}: ${spellOutLinks(update.text).slice(0, 80)}`,
-  ]);
+function renderOutcomeCard({ outcome }) {
+  if (!outcome) return nothing;
+  return card({ title: t("petitions.outcome") }, html`<p class="prose">${withLinks(outcome)}</p>`);
+}
+
+/** @param {Petition} petition */
+function renderContent(petition) {
+  // Only a takedown of the whole petition replaces its title, and it also deletes the updates.
+  const isTakenDown = isRemoved(petition.title);
+  return html`<div class="split">
+      <div class="stack">${renderSignaturesCard(petition)}${isTakenDown ? nothing : renderUpdatesCard(petition)}</div>
+      <div class="stack">${renderPublicPageCard(petition)}${renderPetitionPicture(petition)}</div></div>
+    ${renderOutcomeCard(petition)}`;
+}
+
+/**
+ * Renders the button that takes down one update, the outcome, or the whole petition.
+ *
+ * @param {Petition} petition
+ */
+function renderPetitionTakedownButton({ id, updates, outcome }) {
+  /**
+   * The texts that can be taken down one by one: the key by which the API names each, and its label in the dialog.
+   *
+   * @type {[string, string][]}
+   */
+  const parts = [];
+  for (const update of updates) {
+    const plainText = spellOutLinks(update.text); // A link becomes "the report (https://example.org)".
+    parts.push([update.id, `${formatDay(update.written_on)}: ${plainText.slice(0, MAX_EXCERPT_LENGTH)}`]);
+  }
   if (outcome) parts.push(["outcome", t("petitions.outcome")]);
   return renderTakedownButton(t("takedown.petition"), parts, (body) =>
     post("/membership/petitions/{petition_id}/take-down", { path: { petition_id: id }, body }),
   );
 }
 
-/** @param {Petition} petition */
-function buttonsOf(petition) {
+/**
+ * Returns the buttons of the page's heading: the main one (`actions`), and those in its menu.
+ *
+ * @param {Petition} petition
+ */
+function buildHeadingButtons(petition) {
   const { id, is_open, outcome } = petition;
-  if (!is_open)
-    return {
-      actions: !outcome && button(t("petitions.tell"), () => writeOutcome(petition), { variant: "primary" }),
-      menuItems: [renderTakedown(petition)],
-    };
+  const takedownButton = renderPetitionTakedownButton(petition);
+  if (!is_open) {
+    const outcomeButton = button(t("petitions.tell"), () => openOutcomeForm(petition), { variant: "primary" });
+    return { actions: !outcome && outcomeButton, menuItems: [takedownButton] };
+  }
+  const posterUrl = buildUrl(`/petitions/${id}/poster`);
   return {
-    actions: button(t("petitions.poster"), buildUrl(`/petitions/${id}/poster`), {
-      icon: "qr-code",
-      variant: "primary",
-    }),
+    actions: button(t("petitions.poster"), posterUrl, { icon: "qr-code", variant: "primary" }),
     menuItems: [
-      button(t("petitions.change"), () => changePetition(petition)),
+      button(t("petitions.change"), () => openChangeForm(petition)),
       button(t("petitions.close"), () => closePetition(petition), { isDestructive: true }),
-      renderTakedown(petition),
+      takedownButton,
     ],
   };
 }
 
 /** @type {Screen} */
 export default function petitionScreen({ path }) {
-  const petition = createResource(() => fetchPetition(path.id));
-  /** @param {Petition} shown */
-  const view = (shown) => html`<div class="split">
-      <div class="stack">${renderCountsCard(shown)}${isRemoved(shown.title) ? nothing : renderUpdatesCard(shown)}</div>
-      <div class="stack">${renderAboutCard(shown)}${renderPetitionPicture(shown)}</div></div>
-    ${shown.outcome ? card({ title: t("petitions.outcome") }, html`<p class="prose">${withLinks(shown.outcome)}</p>`) : nothing}`;
+  const resource = createResource(() => fetchPetition(path.id));
   return () => {
-    const { value } = petition;
-    const back = { label: t("petitions.title"), href: buildUrl("/petitions") };
-    const heading = { title: value?.title ?? t("petitions.title"), subtitle: value?.unit_name, back };
-    return page({ ...heading, guide: "petition", ...(value && buttonsOf(value)) }, renderResource(petition, view));
+    const petition = resource.value;
+    const heading = {
+      title: petition?.title ?? t("petitions.title"),
+      subtitle: petition?.unit_name,
+      back: { label: t("petitions.title"), href: buildUrl("/petitions") },
+      guide: "petition", // The advice to which "Help" links.
+    };
+    const buttons = petition ? buildHeadingButtons(petition) : {};
+    return page({ ...heading, ...buttons }, renderResource(resource, renderContent));
   };
 }

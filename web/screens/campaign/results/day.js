@@ -26,12 +26,12 @@ export default function doorResults({ unit, query }) {
   const day = createResource(() => get("/campaign/door-results", { query: { unit: unit.code, on } }));
   const table = reporterTable(unit.code);
   /** @param {Results} value */
-  const view = (value) =>
+  const renderContent = (value) =>
     value.reporters.length
       ? html`${renderDayCard(value, renderTotals(value))}
           <div class="split">${card({ title: t("results.phones") }, table.render(value.reporters))}${renderTopicsCard(value)}</div>`
       : renderDayCard(value, emptyState(t("results.none")));
-  return () => page({ title: t("results.title"), back: backTo("doors") }, renderResource(day, view));
+  return () => page({ title: t("results.title"), back: backTo("doors") }, renderResource(day, renderContent));
 }
 
 /**

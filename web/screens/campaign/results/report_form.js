@@ -76,7 +76,7 @@ function renderReportFields(fields, draft, { topics, campaigns, workplaces }) {
     rerender();
   };
   /** @type {(name: "workplace" | "campaign_id", label: string, all: {value: string, label: string}[]) => unknown} */
-  const optional = (name, label, all) => {
+  const renderOptionalSelect = (name, label, all) => {
     const options = { value: draft[name], isOptional: true, onChange: storeInDraft(name) };
     return all.length ? fields.select(name, label, [{ value: "", label: "–" }, ...all], options) : nothing;
   };
@@ -97,8 +97,8 @@ function renderReportFields(fields, draft, { topics, campaigns, workplaces }) {
       ${fields.input("held_on", t("reports.day"), dayOptions)}
     </div>
     ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena, onChange: storeInDraft("arena") })}
-    ${optional("workplace", t("workplaces.workplace"), places)}
-    ${optional(
+    ${renderOptionalSelect("workplace", t("workplaces.workplace"), places)}
+    ${renderOptionalSelect(
       "campaign_id",
       t("campaigns.campaign"),
       running.map(({ id, name }) => ({ value: id, label: name })),

@@ -15,14 +15,14 @@ import { openReportForm, voidReport } from "./report_form.js";
 /** @param {Report} report */
 function renderButtons(report) {
   if (report.voided_at) return tag(t("reports.is_voided"));
-  const about = t("reports.about", { count: report.count, day: formatDay(report.held_on) });
-  const question = { title: t("reports.void_title", { about }), message: t("reports.void_about") };
+  const description = t("reports.about", { count: report.count, day: formatDay(report.held_on) });
+  const question = { title: t("reports.void_title", { about: description }), message: t("reports.void_about") };
   const strike = () =>
     confirmAndMutate({ ...question, confirmLabel: t("reports.void") }, async () => {
       await voidReport(report.id);
       return { successMessage: t("reports.voided"), rowId: report.id };
     });
-  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: about });
+  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: description });
   // A conversation at a door belongs to a visit, which only the volunteer can describe.
   const correct =
     report.arena === "door" ? nothing : button(t("reports.correct"), () => openReportForm(report), options);
@@ -32,11 +32,11 @@ function renderButtons(report) {
 /**
  * Starts to load the reports, and returns the function that renders them.
  * @param {string} unit
- * @param {() => Promise<string | undefined>} readWorkplace Limits the list to one workplace.
+ * @param {() => Promise<string | undefined>} fetchWorkplaceName Limits the list to one workplace.
  */
-export function createReportList(unit, readWorkplace = async () => undefined) {
+export function createReportList(unit, fetchWorkplaceName = async () => undefined) {
   const reports = createPagedResource(async (cursor) =>
-    get("/campaign/conversations", { query: { unit, workplace: await readWorkplace(), limit: 25, cursor } }),
+    get("/campaign/conversations", { query: { unit, workplace: await fetchWorkplaceName(), limit: 25, cursor } }),
   );
   /** @param {Report} report */
   const renderPlaceCell = (report) =>

@@ -16,7 +16,7 @@ import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
 const FIRST_YEAR = 2000;
-const TOP = 7;
+const MAX_BARS = 7;
 
 /**
  * Asks which topic, and then opens the form for a consultation about it.
@@ -73,20 +73,21 @@ function monthTable(year) {
  * @param {Context} context
  */
 export function createYearTopicsView(context) {
-  const asked = Number(context.query.get("year"));
-  const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
+  const yearInUrl = Number(context.query.get("year"));
+  const year =
+    Number.isInteger(yearInUrl) && yearInUrl >= FIRST_YEAR && yearInUrl <= thisYear() ? yearInUrl : thisYear();
   const topics = createResource(() => fetchTopicsOfYear(context.unit.code, year));
   const table = monthTable(year);
-  const yearMenu = loadYearMenu();
-  const years = () => yearMenu(year, (chosen) => location.assign(currentUrlWith({ year: chosen })));
+  const renderYearMenu = loadYearMenu();
+  const renderYearChoice = () => renderYearMenu(year, (chosen) => location.assign(currentUrlWith({ year: chosen })));
   const title = t("topics.title", { year: String(year) });
   const mayAsk = ["membership:organise", "mail:send"].every((scope) => context.session.scopes.includes(scope));
   /** @param {Row[]} all */
-  const view = (all) =>
+  const renderContent = (all) =>
     all.length
-      ? html`<p class="soft">${t("topics.about")}</p>${renderTopicBars(all.slice(0, TOP))}
+      ? html`<p class="soft">${t("topics.about")}</p>${renderTopicBars(all.slice(0, MAX_BARS))}
           <details class="months"><summary>${t("topics.by_month")}</summary>${table.render(all)}</details>
           ${mayAsk ? html`<div>${button(t("topics.ask"), () => askAboutTopic(context.unit, all), { icon: "megaphone" })}</div>` : nothing}`
       : emptyState(t("topics.none"));
-  return () => card({ title, actions: years() }, renderResource(topics, view));
+  return () => card({ title, actions: renderYearChoice() }, renderResource(topics, renderContent));
 }

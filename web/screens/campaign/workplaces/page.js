@@ -78,10 +78,10 @@ function workplaceTable(unit) {
 /** @type {Screen} */
 export default function workplaces(context) {
   const unit = context.unit.code;
-  const state = createResource(() => fetchWorkplaces(unit));
+  const resource = createResource(() => fetchWorkplaces(unit));
   const table = workplaceTable(unit);
   /** @param {Workplaces} value */
-  function view({ rows, reached }) {
+  function renderContent({ rows, reached }) {
     const totals = renderNumbers([
       [t("doors.section.workplaces"), rows.length],
       [t("workplaces.reached"), reached.workplaces],
@@ -89,6 +89,7 @@ export default function workplaces(context) {
     ]);
     return html`${card({}, table.render(rows))}${rows.length ? card({}, totals) : nothing}`;
   }
-  const renderAdd = () => button(t("workplaces.new"), () => addWorkplace(unit), { icon: "plus", variant: "primary" });
-  return () => renderSectionPage({ actions: renderAdd() }, renderResource(state, view));
+  const renderAddButton = () =>
+    button(t("workplaces.new"), () => addWorkplace(unit), { icon: "plus", variant: "primary" });
+  return () => renderSectionPage({ actions: renderAddButton() }, renderResource(resource, renderContent));
 }

@@ -1,6 +1,12 @@
-/** `/doors/workplaces/{id}`: a workplace, with its activities and conversations. */
+/**
+ * `/doors/workplaces/{id}`: the officers' page for a workplace that the party visits in order to talk to voters. It lists
+ * the activities that are held there, such as meetings, and the reports of how many conversations took place.
+ *
+ * The party's units form a tree, with branches below districts. A workplace belongs to the unit that added it, but the
+ * units above and below that unit see it too. So a branch sees its district's workplaces, and the district its branches'.
+ */
 
-/** @import { Screen } from "../../../types.js" */
+/** @import { Screen, Unit } from "../../../types.js" */
 import { get, patch, remove } from "../../../api/client.js";
 import { planActivity } from "../../../features/activities/activity_form.js";
 import { FIRST_KIND, kindWith } from "../../../features/activities/details.js";
@@ -18,80 +24,120 @@ import { t } from "../texts/index.js";
 import { openNameForm } from "./name_form.js";
 
 /**
- * `isOwn` says that the workplace is within the user's reach. `actingUnit` gets the new reports and activities.
- * @typedef {Campaign["WorkplaceResponse"] & {isOwn: boolean, actingUnit: string}} Workplace
+ * @typedef {object} Rights
+ * @property {boolean} canEdit Whether the officer may rename and delete the workplace.
+ * @property {string} actingUnit The code of the unit to which new reports and activities will belong.
  */
+/** @typedef {Campaign["WorkplaceResponse"] & Rights} Workplace */
+
+/** @param {string} id */
+const fetchWorkplace = (id) => get("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } });
+
+/**
+ * @param {string} id
+ * @param {Unit} roleUnit The unit in which the officer holds a role. The role also applies to the units below it.
+ * @param {Unit} chosenUnit The unit that the officer has chosen in the menu.
+ * @returns {Promise<Workplace>}
+ */
+async function fetchWorkplaceWithRights(id, roleUnit, chosenUnit) {
+  const workplace = await fetchWorkplace(id);
+  // `isWithin(a, b)` says whether a is b, or lies below b.
+  const [canEdit, isWithinChosenUnit] = await Promise.all([
+    isWithin(workplace.unit, roleUnit.code),
+    isWithin(workplace.unit, chosenUnit.code),
+  ]);
+  // The lower unit acts. That is the branch, both when a district visits a branch's workplace and the other way round.
+  const actingUnit = isWithinChosenUnit ? workplace.unit : chosenUnit.code;
+  return { ...workplace, canEdit, actingUnit };
+}
 
 /** @type {Screen} */
-export default function workplaceScreen({ path, unit, session }) {
-  const fetchWorkplace = () => get("/campaign/workplaces/{workplace_id}", { path: { workplace_id: path.id ?? "" } });
-  const workplace = createResource(async () => {
-    const stored = await fetchWorkplace();
-    const [isOwn, isBelow] = await Promise.all([
-      isWithin(stored.unit, session.unit.code),
-      isWithin(stored.unit, unit.code),
-    ]);
-    // A district that reports from a branch's workplace reports for that branch.
-    return { ...stored, isOwn: Boolean(isOwn), actingUnit: isBelow ? stored.unit : unit.code };
-  });
-  const renderReports = createReportList(unit.code, async () => (await fetchWorkplace()).name);
-  /** @param {Workplace} value */
-  const view = (value) =>
-    html`${renderActivitiesCard(value)}${card({ title: t("doors.conversations") }, renderReports())}`;
+export default function workplaceScreen({ path: { id = "" }, unit, session }) {
+  const resource = createResource(() => fetchWorkplaceWithRights(id, session.unit, unit));
+  // Reports refer to a workplace by its name, and a rename updates them. So the list fetches the current name each time.
+  const fetchName = async () => (await fetchWorkplace(id)).name;
+  const renderReports = createReportList(unit.code, fetchName);
+
+  /** @param {Workplace} workplace */
+  const renderContent = (workplace) =>
+    html`${renderActivitiesCard(workplace)}${card({ title: t("doors.conversations") }, renderReports())}`;
+
   return () => {
-    const { value } = workplace;
-    const heading = { title: value?.name ?? t("workplaces.workplace"), subtitle: value && unitName(value.unit) };
-    return page(
-      { ...heading, back: backTo("workplaces"), ...(value && buttonsOf(value)) },
-      renderResource(workplace, view),
-    );
+    const workplace = resource.value;
+    const heading = {
+      title: workplace?.name ?? t("workplaces.workplace"),
+      subtitle: workplace && unitName(workplace.unit),
+      back: backTo("workplaces"),
+    };
+    const buttons = workplace ? buildHeadingButtons(workplace) : {};
+    return page({ ...heading, ...buttons }, renderResource(resource, renderContent));
   };
 }
 
-/** @param {Workplace} workplace */
-const buttonsOf = (workplace) => ({
+/**
+ * Returns the buttons of the page's heading: the main one (`actions`), and those in its menu.
+ *
+ * @param {Workplace} workplace
+ */
+const buildHeadingButtons = (workplace) => ({
+  // A report's `arena` is the kind of place where the conversations were held.
   actions: renderAddReportButton({ unit: workplace.actingUnit, arena: "workplace", workplace: workplace.name }),
   menuItems: [
-    workplace.isOwn && button(t("workplaces.rename"), () => rename(workplace)),
-    workplace.isOwn && button(t("doors.delete"), () => discard(workplace), { isDestructive: true }),
+    workplace.canEdit && button(t("workplaces.rename"), () => renameWorkplace(workplace)),
+    workplace.canEdit && button(t("doors.delete"), () => deleteWorkplace(workplace), { isDestructive: true }),
   ],
 });
 
-/** @param {Workplace} workplace */
-function renderActivitiesCard({ name, activities, actingUnit }) {
-  // An open activity would put the workplace on the public page.
+/**
+ * Opens the form for a new activity, filled in for the workplace.
+ *
+ * @param {Workplace} workplace
+ */
+function planActivityAt({ name, actingUnit }) {
   const preset = {
+    // The installation may have a kind of activity for workplaces. Otherwise the form starts with its usual kind.
     kind: kindWith("at_workplace") ?? FIRST_KIND,
     place: name,
+    // An activity that is open to the public would put the workplace's name on the unit's public page.
     open: false,
     closed_reason: t("workplaces.closed_reason"),
   };
-  const plan = () => planActivity({ code: actingUnit }, preset);
-  const entries = activities.map(({ id, title, starts_at }) => ({
+  return planActivity({ code: actingUnit }, preset);
+}
+
+/** @param {Workplace} workplace */
+function renderActivitiesCard(workplace) {
+  const planButton = button(t("workplaces.plan"), () => planActivityAt(workplace), { icon: "calendar-days" });
+  const rows = workplace.activities.map(({ id, title, starts_at }) => ({
     leading: dateBadge(starts_at),
     title: html`<a href=${buildUrl(`/activities/${id}`)}>${title}</a>`,
     description: formatInstant(starts_at),
   }));
   return card(
-    { title: t("activities.title"), actions: button(t("workplaces.plan"), plan, { icon: "calendar-days" }) },
-    entries.length ? itemList(entries) : emptyState(t("workplaces.no_activities")),
+    { title: t("activities.title"), actions: planButton },
+    rows.length ? itemList(rows) : emptyState(t("workplaces.no_activities")),
   );
 }
 
 /** @param {Workplace} workplace */
-function rename({ id, name: before }) {
+function renameWorkplace({ id, name: oldName }) {
   /** @param {string} name */
-  const save = (name) => patch("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id }, body: { name } });
-  return openNameForm(t("workplaces.rename"), before, async (name) => {
-    await save(name);
-    return { successMessage: t("workplaces.saved"), undo: () => save(before) };
+  const saveName = (name) =>
+    patch("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id }, body: { name } });
+  return openNameForm(t("workplaces.rename"), oldName, async (newName) => {
+    await saveName(newName);
+    return { successMessage: t("workplaces.saved"), undo: () => saveName(oldName) };
   });
 }
 
 /** @param {Workplace} workplace */
-function discard({ id, name }) {
-  const question = { title: t("doors.delete_title", { name }), message: t("workplaces.delete_about") };
-  return confirmAndMutate({ ...question, confirmLabel: t("doors.delete") }, async () => {
+function deleteWorkplace({ id, name }) {
+  const question = {
+    title: t("doors.delete_title", { name }),
+    message: t("workplaces.delete_about"),
+    confirmLabel: t("doors.delete"),
+  };
+  return confirmAndMutate(question, async () => {
     await remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } });
     return navigateWithToast(backTo("workplaces").href, t("workplaces.deleted"));
   });

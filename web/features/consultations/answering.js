@@ -162,11 +162,11 @@ export class Answering {
       const choices = options.map((label, option) => button(label, () => this.#choose(label, option)));
       return html`${deadline}<div class="options" role="group" aria-label=${question.question}>${choices}</div>`;
     }
-    const unsent = this.#ballot?.answers.size;
+    const unsentCount = this.#ballot?.answers.size;
     const minutes = Math.ceil(statements.length / STATEMENTS_PER_MINUTE);
-    const label = unsent ? t("ballot.continue") : t("ballot.take_part", { count: minutes });
+    const label = unsentCount ? t("ballot.continue") : t("ballot.take_part", { count: minutes });
     const start = button(label, () => this.#fillInBallot(question), { variant: isMain ? "primary" : "secondary" });
-    return html`${deadline}${unsent ? renderStatusLine(t("ballot.unsent"), "warning") : nothing}<div class="main-action">${start}</div>`;
+    return html`${deadline}${unsentCount ? renderStatusLine(t("ballot.unsent"), "warning") : nothing}<div class="main-action">${start}</div>`;
   }
 
   /**
@@ -176,8 +176,8 @@ export class Answering {
    */
   page(question, ownIds = []) {
     const unit = nameOfUnit(question.unit, question.unit_name);
-    const isCounted = question.status === "closed" && question.answers;
-    const above = isCounted ? t("answer.what_we_said", { count: question.answers ?? 0 }) : t("answer.from", { unit });
+    const hasResult = question.status === "closed" && question.answers;
+    const above = hasResult ? t("answer.what_we_said", { count: question.answers ?? 0 }) : t("answer.from", { unit });
     const heading = { title: question.question, tabTitle: t("answer.title"), above, seed: question.question };
     const content =
       question.status === "closed" ? this.#renderResult(question, unit, ownIds) : this.#renderBeforeClose(question);
@@ -194,10 +194,10 @@ export class Answering {
     if (!canAnswer) return this.form(question);
     // `min_answers` is how many of the statements a ballot must answer.
     const early = min_answers < statements.length ? t("ballot.may_finish", { count: min_answers }) : "";
-    const about =
+    const instructions =
       kind === "options" ? t("answer.is_final") : `${t("ballot.about", { count: statements.length })} ${early}`;
     const privacy = t(kind === "options" ? "answer.privacy.numbers_only" : "ballot.privacy");
-    return html`${card({}, html`<p>${about}</p>${this.form(question)}`)}
+    return html`${card({}, html`<p>${instructions}</p>${this.form(question)}`)}
       ${card({ title: t("answer.who_sees") }, html`<p class="soft">${privacy}</p><p class="soft">${t("answer.privacy.stored")}</p>`)}`;
   }
 

@@ -1,4 +1,15 @@
-/** The form that begins a consultation, and the steps that open one. */
+/**
+ * The form in which an officer begins a consultation, and the steps that open one for answers.
+ *
+ * A consultation is a secret ballot on a question that a unit, such as a branch, puts to its members. It has two kinds:
+ *
+ * - With "options", each member picks one answer. The officer types the options here, and the consultation opens at once.
+ * - With "statements", such as "Buses should run until midnight", each member agrees or disagrees with each. It begins
+ *   as a draft, on whose page the officer writes the statements, or picks them among the proposals that have been sent in.
+ *
+ * The server refuses any text with a phone number, e-mail address or personal identity number. The error message
+ * "consultations.impersonal" asks the officer to remove them.
+ */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
@@ -16,21 +27,15 @@ import { buildUrl } from "../../ui/url.js";
 import { nameOfUnit } from "./views.js";
 
 const KINDS = /** @type {const} */ (["statements", "options"]);
+const MIN_OPTIONS = 2;
 const MAX_OPTIONS = 10;
 const MAX_OPTION_LENGTH = 200;
 
-/** @param {Values} values */
-function readOptions(values) {
-  const lines = values.text("options").split("\n");
-  const options = lines.map((line) => line.trim()).filter(Boolean);
-  const isValid =
-    new Set(options).size === options.length && options.every((option) => option.length <= MAX_OPTION_LENGTH);
-  if (isValid && options.length >= 2 && options.length <= MAX_OPTIONS) return options;
-  throw new ValidationError({ options: t("consultations.options_invalid", { limit: MAX_OPTIONS }) });
-}
-
-/** @type {(fields: Fields, value: string) => unknown} */
-export const questionField = (fields, value) =>
+/**
+ * @param {Fields} fields
+ * @param {string} value
+ */
+export const renderQuestionField = (fields, value) =>
   fields.textarea("question", t("consultations.question"), {
     rows: 2,
     maxLength: 500,
@@ -38,9 +43,35 @@ export const questionField = (fields, value) =>
     errorMessage: t("consultations.impersonal"),
   });
 
+/** @param {Fields} fields */
+const renderOptionsField = (fields) =>
+  fields.textarea("options", t("consultations.options"), {
+    rows: 4,
+    hint: t("consultations.options_hint"),
+    value: t("consultations.yes_no"),
+    errorMessage: t("consultations.impersonal"),
+  });
+
 /**
- * The last day, and whether to mail the members.
- * @type {(fields: Fields, unitName: string) => unknown}
+ * Returns the options, which the officer types one on each line.
+ *
+ * @param {Values} values
+ */
+function readOptions(values) {
+  const lines = values.text("options").split("\n");
+  const options = lines.map((line) => line.trim()).filter(Boolean);
+  const areDistinct = new Set(options).size === options.length;
+  const areShortEnough = options.every((option) => option.length <= MAX_OPTION_LENGTH);
+  const isAllowedCount = options.length >= MIN_OPTIONS && options.length <= MAX_OPTIONS;
+  if (areDistinct && areShortEnough && isAllowedCount) return options;
+  throw new ValidationError({ options: t("consultations.options_invalid", { limit: MAX_OPTIONS }) });
+}
+
+/**
+ * Renders what the officer decides when opening a consultation: its last day, and whether to mail the members.
+ *
+ * @param {Fields} fields
+ * @param {string} unitName
  */
 export function renderOpeningFields(fields, unitName) {
   const lastDay = { type: "date", value: addDays(today(), 7), min: today(), max: addDays(today(), 360) };
@@ -50,7 +81,9 @@ export function renderOpeningFields(fields, unitName) {
 }
 
 /**
- * It opens at the start of today, not now, since this device's clock may be ahead of the server's.
+ * Returns the time during which members can answer. It begins at the start of today, because "now" would lie in the
+ * future if this device's clock is ahead of the server's.
+ *
  * @param {Values} values
  */
 export const readPeriod = (values) => ({
@@ -59,66 +92,78 @@ export const readPeriod = (values) => ({
 });
 
 /**
- * The invitation has the consultation's id, so it is sent once.
- * @type {(id: string, unit: string) => Promise<unknown>}
+ * Mails the unit's members an invitation to answer. The mail gets the consultation's id as its own, so repeating the
+ * request sends nothing more.
+ *
+ * @param {string} id The consultation's id.
+ * @param {string} unit The unit's code.
  */
-export const invite = (id, unit) =>
+export const inviteMembers = (id, unit) =>
   post("/mail/invitations", { body: { id, unit, kind: "consultation", about_id: id } });
 
 /**
- * Mails the members if the form says so, and goes to the consultation's page. That page says whether the mail left,
- * and offers to send it.
- * @type {(id: string, unit: string, values: Values) => Promise<never>}
+ * Mails the members if the form says so, and goes to the page of the consultation that has just opened.
+ *
+ * @param {string} id
+ * @param {string} unit
+ * @param {Values} values
+ * @returns {Promise<never>}
  */
-export async function announce(id, unit, values) {
-  // `allSettled` ignores a failed invitation, because the consultation is open all the same.
-  if (values.isChecked("mail")) await Promise.allSettled([invite(id, unit)]);
+export async function finishOpening(id, unit, values) {
+  // `allSettled` ignores a failed invitation. The consultation is open all the same, and its page offers to send the mail.
+  if (values.isChecked("mail")) await Promise.allSettled([inviteMembers(id, unit)]);
   return navigateWithToast(buildUrl(`/consultations/${id}`), t("consultations.asked"));
 }
 
 /**
- * Opens the form for a new consultation. One with statements begins as a draft, and one with options opens at once.
+ * Opens the form for a new consultation.
+ *
  * @param {Unit} unit
- * @param {string} [topic] A topic from the doors, which suggests the question and the proposals to include.
+ * @param {string} [topic] Something that voters have brought up, such as "housing". The form then suggests a question
+ *   about it, and the draft's page lists only the proposals on that topic.
  */
 export function askMembers(unit, topic) {
   const id = newId();
-  let kind = "statements";
-  const onChange = (/** @type {string} */ chosen) => {
-    kind = chosen;
-    rerender();
-  };
-  const kinds = KINDS.map((value) => ({
-    value,
-    label: t(`consultations.kind.${value}`),
-    hint: t(`consultations.kind.${value}_hint`),
+  const suggestedQuestion = topic ? t("consultations.topic_question", { topic: topicName(topic) }) : "";
+  const kindChoices = KINDS.map((kind) => ({
+    value: kind,
+    label: t(`consultations.kind.${kind}`),
+    hint: t(`consultations.kind.${kind}_hint`),
   }));
-  const options = {
-    rows: 4,
-    hint: t("consultations.options_hint"),
-    value: t("consultations.yes_no"),
-    errorMessage: t("consultations.impersonal"),
-  };
+  let chosenKind = "statements";
+
+  /** @param {string} kind */
+  function chooseKind(kind) {
+    chosenKind = kind;
+    rerender();
+  }
+
   /** @param {Fields} fields */
-  const renderFieldsForOptions = (fields) => [
-    fields.textarea("options", t("consultations.options"), options),
-    renderOpeningFields(fields, nameOfUnit(unit.code, unit.name)),
-  ];
+  function renderFields(fields) {
+    const opensAtOnce = chosenKind === "options";
+    const unitName = nameOfUnit(unit.code, unit.name);
+    return html`
+      ${renderQuestionField(fields, suggestedQuestion)}
+      ${fields.choices("kind", t("consultations.kind"), kindChoices, { value: "statements", onChange: chooseKind })}
+      ${opensAtOnce ? [renderOptionsField(fields), renderOpeningFields(fields, unitName)] : nothing}`;
+  }
+
+  /** @param {Values} values */
+  async function save(values) {
+    const body = { id, unit: unit.code, question: values.text("question") };
+    if (chosenKind === "statements") {
+      // The server makes a draft of a consultation that has no options.
+      await post("/campaign/consultations", { body });
+      return navigateWithToast(buildUrl(`/consultations/${id}`, { topic }), t("consultations.drafted"));
+    }
+    await post("/campaign/consultations", { body: { ...body, options: readOptions(values), ...readPeriod(values) } });
+    return finishOpening(id, unit.code, values);
+  }
+
   return openFormDialog({
     title: t("consultations.new"),
-    submitLabel: () => t(kind === "options" ? "consultations.ask" : "consultations.begin_draft"),
-    fields: (fields) => html`
-      ${questionField(fields, topic ? t("consultations.topic_question", { topic: topicName(topic) }) : "")}
-      ${fields.choices("kind", t("consultations.kind"), kinds, { value: "statements", onChange })}
-      ${kind === "options" ? renderFieldsForOptions(fields) : nothing}`,
-    save: async (values) => {
-      const body = { id, unit: unit.code, question: values.text("question") };
-      if (kind === "statements") {
-        await post("/campaign/consultations", { body });
-        return navigateWithToast(buildUrl(`/consultations/${id}`, { topic }), t("consultations.drafted"));
-      }
-      await post("/campaign/consultations", { body: { ...body, options: readOptions(values), ...readPeriod(values) } });
-      return announce(id, unit.code, values);
-    },
+    submitLabel: () => t(chosenKind === "options" ? "consultations.ask" : "consultations.begin_draft"),
+    fields: renderFields,
+    save,
   });
 }

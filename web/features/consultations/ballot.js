@@ -38,12 +38,12 @@ export class Ballot {
   /** @param {Campaign["QuestionResponse"]} consultation */
   constructor(consultation) {
     this.consultation = consultation;
-    this.order = shuffle(consultation.statements);
+    this.shuffledStatements = shuffle(consultation.statements);
   }
 
   /** Opens the ballot where the member left it. Returns the answers if the member chose to send them, or else null. */
   async fillIn() {
-    const closed = openDialog(this.consultation.question, (close) => this.#view(() => close(true)));
+    const closed = openDialog(this.consultation.question, (close) => this.#render(() => close(true)));
     focusHeading();
     if ((await closed) !== true) return null;
     // Send the answers in the consultation's own order, so that they do not reveal this member's shuffled order.
@@ -62,33 +62,34 @@ export class Ballot {
   };
 
   /** @param {() => unknown} send */
-  #view(send) {
+  #render(send) {
     const position = this.#position;
-    const statement = this.#isFinishing ? undefined : this.order[position];
+    const statement = this.#isFinishing ? undefined : this.shuffledStatements[position];
     const back = () => this.#goTo(this.#isFinishing ? position : position - 1);
     const canGoBack = position > 0 || this.#isFinishing;
-    const place = t("ballot.position", {
+    const positionLabel = t("ballot.position", {
       number: statement ? position + 1 : this.answers.size,
-      count: this.order.length,
+      count: this.shuffledStatements.length,
     });
     return html`<div class="ballot">
       <div class="ballot-top">
         <span>${canGoBack ? button(t("ballot.back"), back, { variant: "tertiary", icon: "chevron-left", isRepeatable: true }) : nothing}</span>
-        <b>${place}</b>
+        <b>${positionLabel}</b>
       </div>
-      <div class="ballot-steps" aria-hidden="true">${this.order.map(({ id }) => html`<i ?data-done=${this.answers.has(id)}></i>`)}</div>
-      ${statement ? this.#renderStatement(statement, place) : this.#renderEnding(send)}
+      <div class="ballot-steps" aria-hidden="true">${this.shuffledStatements.map(({ id }) => html`<i ?data-done=${this.answers.has(id)}></i>`)}</div>
+      ${statement ? this.#renderStatement(statement, positionLabel) : this.#renderEnding(send)}
     </div>`;
   }
 
   /** @param {unknown} content */
-  #stage = (content) => cover({ seed: this.consultation.question, icon: "megaphone", shape: "stage" }, content);
+  #renderOnBackdrop = (content) =>
+    cover({ seed: this.consultation.question, icon: "megaphone", shape: "stage" }, content);
 
   /**
    * @param {Statement} statement
-   * @param {string} place
+   * @param {string} positionLabel
    */
-  #renderStatement(statement, place) {
+  #renderStatement(statement, positionLabel) {
     const { id, text } = statement;
     const origin = originOf(statement);
     /** @param {Answer} answer */
@@ -106,8 +107,8 @@ export class Ballot {
         ? button(t("ballot.finish"), () => this.#goTo(this.#position, true), { variant: "tertiary", icon: "check" })
         : html`<p><b>${icon("lock")} ${t("ballot.secret")}</b><span class="detail">${t("ballot.secret_about")}</span></p>`;
     // New elements for each statement, so that a screen reader reads the heading, and no button looks chosen.
-    return html`${this.#stage(html`<p class="soft">${t("ballot.do_you_agree")}</p>
-        ${keyed(id, html`<h2 tabindex="-1" ?data-long=${text.length > 90}><span class="ds-sr-only">${place}:</span> ${text}</h2>`)}
+    return html`${this.#renderOnBackdrop(html`<p class="soft">${t("ballot.do_you_agree")}</p>
+        ${keyed(id, html`<h2 tabindex="-1" ?data-long=${text.length > 90}><span class="ds-sr-only">${positionLabel}:</span> ${text}</h2>`)}
         ${tag(origin.text, "neutral", origin.icon)}`)}
       ${keyed(id, html`<div class="ballot-choices" role="group" aria-label=${text}>${choices}</div>`)}
       <div class="ballot-foot">${foot}</div>`;
@@ -115,7 +116,7 @@ export class Ballot {
 
   /** @param {() => unknown} send */
   #renderEnding(send) {
-    return html`${this.#stage(html`<h2 tabindex="-1">${t("ballot.ready")}</h2>
+    return html`${this.#renderOnBackdrop(html`<h2 tabindex="-1">${t("ballot.ready")}</h2>
         <p>${t("ballot.ready_about", { count: this.answers.size })}</p>`)}
       <div class="ballot-foot"><p class="soft">${t("answer.privacy.stored")}</p></div>
       <div class="main-action">${button(t("ballot.send"), send, { variant: "primary" })}</div>`;

@@ -18,23 +18,23 @@ import { card, tag } from "../../ui/layout.js";
 import { renderOriginLine } from "./statements.js";
 
 /** @typedef {NonNullable<Campaign["QuestionResponse"]["statement_result"]>} StatementResult */
-/** @typedef {{statements: Statement[], statement_result: StatementResult}} Counted */
+/** @typedef {{statements: Statement[], statement_result: StatementResult}} CountedStatements */
 /** @typedef {Statement & StatementResult["shares"][number] & {verdict: "uniting" | "dividing" | null}} Row */
-/** @typedef {ReturnType<typeof arrange>} Result */
+/** @typedef {ReturnType<typeof arrangeResult>} Result */
 
 const SHOWN_FIRST = 5;
 // A group's share is published only within these percentages, so that nobody can tell that a group was unanimous.
-const LOWEST = 5;
-const HIGHEST = 95;
+const MIN_GROUP_PERCENT = 5;
+const MAX_GROUP_PERCENT = 95;
 
 /** @param {number | null} value */
-const percent = (value) => formatPercent((value ?? 0) / 100);
+const formatWholePercent = (value) => formatPercent((value ?? 0) / 100);
 
 /**
  * Joins each statement with its shares. `all` is ranked, and the other lists have their strongest case first.
- * @param {Counted} counted
+ * @param {CountedStatements} counted
  */
-export function arrange({ statements, statement_result: { shares, uniting, dividing, group_sizes } }) {
+export function arrangeResult({ statements, statement_result: { shares, uniting, dividing, group_sizes } }) {
   /** @type {(id: string) => Row["verdict"]} */
   function verdictOf(id) {
     if (uniting.includes(id)) return "uniting";
@@ -60,14 +60,14 @@ function renderVotesBar({ agree, passed, disagree }) {
   ]);
   return html`<div class="votes">
     <div aria-hidden="true">${parts.map(([name, share]) => (share ? html`<i data-answer=${name} .style=${`flex: ${share}`}></i>` : nothing))}</div>
-    <p>${parts.map(([name, share]) => html`<span data-answer=${name}><b>${percent(share)}</b> ${t(`result.share.${name}`)}</span> `)}</p>
+    <p>${parts.map(([name, share]) => html`<span data-answer=${name}><b>${formatWholePercent(share)}</b> ${t(`result.share.${name}`)}</span> `)}</p>
   </div>`;
 }
 
 /** @param {number} share */
-function groupShare(share) {
-  if (share <= LOWEST) return `≤ ${percent(share)}`;
-  return share >= HIGHEST ? `≥ ${percent(share)}` : percent(share);
+function formatGroupShare(share) {
+  if (share <= MIN_GROUP_PERCENT) return `≤ ${formatWholePercent(share)}`;
+  return share >= MAX_GROUP_PERCENT ? `≥ ${formatWholePercent(share)}` : formatWholePercent(share);
 }
 
 /**
@@ -84,7 +84,7 @@ function renderGroupsLine({ agree, group_agree }) {
       ${marks.map(({ share, group }) => html`<i data-group=${group} .style=${`left: ${share}%`}></i>`)}</div>
     <p>${marks.map(
       ({ share, group }) => html`<b><i data-group=${group}></i>
-        <span class="ds-sr-only">${t(group ? "result.in_smaller" : "result.in_larger")}</span> ${groupShare(share)}</b> `,
+        <span class="ds-sr-only">${t(group ? "result.in_smaller" : "result.in_larger")}</span> ${formatGroupShare(share)}</b> `,
     )}</p>
   </div>`;
 }
@@ -107,7 +107,7 @@ const renderShareCharts = (row, { groupSizes }) =>
  * As `renderShareCharts`, for a statement that stands alone.
  * @type {(row: Row, result: Result) => Content}
  */
-export const renderSharesWithKey = (row, result) =>
+export const renderSharesWithLegend = (row, result) =>
   html`${renderVotesBar(row)}${result.groupSizes ? html`<div>${renderGroupLegend(result)}${renderGroupsLine(row)}</div>` : nothing}`;
 
 /** @type {(rows: Row[], result: Result, note?: (row: Row) => Content) => Content} */
@@ -122,7 +122,7 @@ const renderShareList = (rows, result, note = () => nothing) => html`
  */
 export const renderAgreementList = (rows, note = () => nothing) => html`
   <ul class="agreements">
-    ${rows.map((row) => html`<li><p><b>${percent(row.agree)}</b> <span class="soft">${t("result.share.agree")}</span></p><div><p>${row.text}</p>${note(row)}</div></li>`)}
+    ${rows.map((row) => html`<li><p><b>${formatWholePercent(row.agree)}</b> <span class="soft">${t("result.share.agree")}</span></p><div><p>${row.text}</p>${note(row)}</div></li>`)}
   </ul>`;
 
 /**
@@ -159,7 +159,7 @@ function renderVerdictTag({ verdict }, { groupSizes }) {
 }
 
 /**
- * Every statement, who answered, and the method.
+ * Every statement, and the method.
  * @type {(result: Result, note?: (row: Row) => Content) => Content}
  */
 function renderAppendix(result, note = () => nothing) {
@@ -175,10 +175,10 @@ export const renderTooFew = () => card({ title: t("result.too_few") }, html`<p>$
 
 /**
  * What officers see: each statement with its shares, in all and in each group.
- * @param {Counted} counted
+ * @param {CountedStatements} counted
  */
 export function renderFullResult(counted) {
-  const result = arrange(counted);
+  const result = arrangeResult(counted);
   const renderSection = (/** @type {"uniting" | "dividing"} */ name) => html`
     <section class="card verdict" data-verdict=${name}>
       <header><div><h2>${verdictTitle(name, result)}</h2><p class="soft">${verdictText(name, result)}</p></div>
@@ -192,12 +192,12 @@ export function renderFullResult(counted) {
 
 /**
  * What members see: first what unites and the board's answer, and the rest folded away.
- * @param {Counted} counted
+ * @param {CountedStatements} counted
  * @param {Content} reply The board's answer.
  * @param {(string | null)[]} ownIds The statements that the user proposed.
  */
 export function renderMemberResult(counted, reply, ownIds) {
-  const result = arrange(counted);
+  const result = arrangeResult(counted);
   const { uniting, dividing } = result;
   const renderOwnTag = (/** @type {Row} */ { id }) =>
     ownIds.includes(id) ? tag(t("result.yours"), "success", "sparkles") : nothing;

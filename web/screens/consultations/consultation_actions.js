@@ -1,12 +1,23 @@
 /**
- * The buttons on the page of a consultation that is no longer a draft, and their dialogs.
- * Only officers who have the asking unit within reach can change it. Others can still present and download its result.
+ * The buttons on the officers' page of a consultation, and their dialogs. A consultation is a secret ballot on a question
+ * that a unit, the asker, puts to its members. It goes through these stages:
+ *
+ *     planned               it opens later
+ *     open                  members can answer
+ *     closed                the server counts the answers, which takes a moment
+ *     closed, `is_final`    the result is published, and the asker's board owes the members a written answer
+ *
+ * An officer `canManage` it if their role is in the asker or in a unit above it. Other officers can only present and
+ * download the final result.
+ *
+ * The server refuses any text with a phone number, e-mail address or personal identity number. The error message
+ * "consultations.impersonal" asks the officer to remove them.
  */
 
 /** @import { Content } from "../../types.js" */
 /** @import { Consultation } from "./consultation.js" */
 import { download, post } from "../../api/client.js";
-import { invite } from "../../features/consultations/asking.js";
+import { inviteMembers } from "../../features/consultations/asking.js";
 import { formatMoment } from "../../features/consultations/views.js";
 import { renderTakedownButton } from "../../features/takedown.js";
 import { addDays, dayOf, formatDay, instantOf, today } from "../../texts/formats.js";
@@ -18,6 +29,7 @@ import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
+const USUAL_EXTENSION_DAYS = 7;
 const MAX_EXTENSION_DAYS = 30;
 
 /** @param {Consultation} consultation */
@@ -25,34 +37,45 @@ function mailInvitation({ id, unit, askerName }) {
   const title = t("consultations.mail");
   const message = t("consultations.mail_about", { unit: askerName });
   return confirmAndMutate({ title, message, confirmLabel: title, isDestructive: false }, async () => {
-    await invite(id, unit);
+    await inviteMembers(id, unit);
     return { successMessage: t("invite.done") };
   });
 }
 
-/** @param {Consultation} consultation */
-const withdraw = ({ id }) =>
-  openFormDialog({
+/**
+ * Withdrawing calls the consultation off, and deletes its answers.
+ *
+ * @param {Consultation} consultation
+ */
+function openWithdrawForm({ id }) {
+  const reasonOptions = { maxLength: 200, errorMessage: t("consultations.impersonal") };
+  return openFormDialog({
     title: t("consultations.withdraw"),
     submitLabel: t("consultations.withdraw"),
     fields: (fields) => html`<p>${t("consultations.withdraw_about")}</p>
-      ${fields.input("reason", t("consultations.reason"), { maxLength: 200, errorMessage: t("consultations.impersonal") })}`,
+      ${fields.input("reason", t("consultations.reason"), reasonOptions)}`,
     save: async (values) => {
       const body = { reason: values.text("reason") };
       await post("/campaign/consultations/{consultation_id}/withdraw", { path: { consultation_id: id }, body });
       return { successMessage: t("consultations.withdrawn") };
     },
   });
+}
 
 /** @param {Consultation} consultation */
-function extend({ id, closes_at }) {
-  const later = (/** @type {number} */ days) => addDays(dayOf(closes_at), days);
-  const lastDay = { type: "date", value: later(7), min: later(1), max: later(MAX_EXTENSION_DAYS) };
+function openExtendForm({ id, closes_at }) {
+  const lastDay = dayOf(closes_at);
+  const lastDayOptions = {
+    type: "date",
+    value: addDays(lastDay, USUAL_EXTENSION_DAYS),
+    min: addDays(lastDay, 1),
+    max: addDays(lastDay, MAX_EXTENSION_DAYS),
+  };
   return openFormDialog({
     title: t("consultations.extend"),
     submitLabel: t("consultations.extend"),
     fields: (fields) => html`<p>${t("consultations.extend_about", { days: MAX_EXTENSION_DAYS })}</p>
-      ${fields.input("closes_at", t("consultations.last_day"), lastDay)}`,
+      ${fields.input("closes_at", t("consultations.last_day"), lastDayOptions)}`,
     save: async (values) => {
       const body = { closes_at: instantOf(values.text("closes_at"), "23:59") };
       await post("/campaign/consultations/{consultation_id}/extend", { path: { consultation_id: id }, body });
@@ -72,12 +95,18 @@ function closeEarly({ id, closes_at }) {
 }
 
 /** @param {Consultation} consultation */
-const writeBoardAnswer = ({ id, question }) =>
-  openFormDialog({
+function openBoardAnswerForm({ id, question }) {
+  const textOptions = {
+    rows: 7,
+    maxLength: 2000,
+    hint: t("consultations.answer_hint"),
+    errorMessage: t("consultations.impersonal"),
+  };
+  return openFormDialog({
     title: t("result.board_answer"),
     submitLabel: t("consultations.send_answer"),
     fields: (fields) => html`<p><b>${question}</b></p>
-      ${fields.textarea("text", t("consultations.your_answer"), { rows: 7, maxLength: 2000, hint: t("consultations.answer_hint"), errorMessage: t("consultations.impersonal") })}
+      ${fields.textarea("text", t("consultations.your_answer"), textOptions)}
       <p class="soft">${t("consultations.answer_about")}</p>`,
     save: async (values) => {
       const body = { text: values.text("text") };
@@ -85,15 +114,19 @@ const writeBoardAnswer = ({ id, question }) =>
       return { successMessage: t("consultations.answer_sent") };
     },
   });
+}
 
 /**
- * Offers to remove the question, a statement or the board's answer.
+ * Renders the button that replaces a published text with "Removed": the question, one of the statements with which
+ * members agree or disagree, or the board's answer. Returns false, which a menu skips, if the officer may not do that.
+ *
  * @param {Consultation} consultation
  */
-export function renderTakedownButtonFor({ id, isWithinReach, statements, board_answer }) {
-  if (!isWithinReach) return false;
+export function renderConsultationTakedownButton({ id, canManage, statements, board_answer }) {
+  if (!canManage) return false;
   /**
-   * Each text's id and label.
+   * The key by which the API names each text, and its label in the dialog.
+   *
    * @type {[string, string][]}
    */
   const parts = [["question", t("takedown.question")]];
@@ -105,49 +138,60 @@ export function renderTakedownButtonFor({ id, isWithinReach, statements, board_a
 }
 
 /** @param {Consultation} consultation */
-function renderFinalResultButtons(consultation) {
-  const { id, isWithinReach, answer_due_on, board_answer } = consultation;
-  const options = { path: { consultation_id: id } };
-  const saveSpreadsheet = () =>
-    download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
-  const isInTime = answer_due_on && answer_due_on >= today();
-  const label = isInTime
+function renderBoardAnswerButton(consultation) {
+  const { canManage, answer_due_on, board_answer } = consultation;
+  if (!canManage || board_answer) return nothing;
+  const hasTimeLeft = answer_due_on && answer_due_on >= today();
+  const label = hasTimeLeft
     ? t("consultations.answer_by", { day: formatDay(answer_due_on) })
     : t("consultations.answer_now");
+  return button(label, () => openBoardAnswerForm(consultation), { variant: "primary", icon: "reply" });
+}
+
+/** @param {Consultation} consultation */
+function renderFinalResultButtons(consultation) {
+  const { id } = consultation;
+  const path = { consultation_id: id };
+  const downloadResult = () =>
+    download("/campaign/consultations/{consultation_id}/results.xlsx", { path }, t("consultations.file"));
   return [
     button(t("presentation.title"), buildUrl(`/consultations/${id}/presentation`), { icon: "presentation" }),
-    isWithinReach && !board_answer
-      ? button(label, () => writeBoardAnswer(consultation), { variant: "primary", icon: "reply" })
-      : nothing,
+    renderBoardAnswerButton(consultation),
     moreMenu([
-      button(t("consultations.download"), () => runMutation(saveSpreadsheet), { icon: "download" }),
-      renderTakedownButtonFor(consultation),
+      button(t("consultations.download"), () => runMutation(downloadResult), { icon: "download" }),
+      renderConsultationTakedownButton(consultation),
     ]),
   ];
 }
 
 /**
- * @param {Consultation} consultation
- * @param {boolean | undefined} isMailed Undefined while that is unknown, and then neither mail button is shown.
+ * @param {Consultation} consultation It is planned, open or closed. A draft or a withdrawn one has other buttons.
+ * @param {boolean | undefined} isMailed Whether the members have been invited by mail. While that is unknown, it is
+ *   undefined, and neither mail button is shown.
  * @returns {Content}
  */
 export function renderActionButtons(consultation, isMailed) {
-  const { id, status, isWithinReach, results, extended_from } = consultation;
+  const { id, status, canManage, results, extended_from } = consultation;
   if (status === "closed" && results.is_final) return renderFinalResultButtons(consultation);
-  if (!isWithinReach) return nothing;
-  const canExtend = status === "open" && !extended_from; // `extended_from` is set by an earlier extension.
-  const send = button(t("consultations.mail"), () => mailInvitation(consultation), {
+  if (!canManage) return nothing;
+  const isOpen = status === "open";
+  // A consultation can be extended only once, which sets `extended_from`.
+  const canExtend = isOpen && !extended_from;
+  const canMail = isMailed === false && status !== "closed";
+  // The invitation is a mailing that has the same id as its consultation.
+  const invitationUrl = buildUrl(`/mailings/${id}`);
+  const mailButton = button(t("consultations.mail"), () => mailInvitation(consultation), {
     variant: "primary",
     icon: "mail",
   });
   return [
-    isMailed ? button(t("consultations.see_mail"), buildUrl(`/mailings/${id}`)) : nothing,
-    isMailed === false && status !== "closed" ? send : nothing,
+    isMailed ? button(t("consultations.see_mail"), invitationUrl) : nothing,
+    canMail ? mailButton : nothing,
     moreMenu([
-      canExtend && button(t("consultations.extend"), () => extend(consultation)),
-      status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
-      button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),
-      renderTakedownButtonFor(consultation),
+      canExtend && button(t("consultations.extend"), () => openExtendForm(consultation)),
+      isOpen && button(t("consultations.close"), () => closeEarly(consultation)),
+      button(t("consultations.withdraw"), () => openWithdrawForm(consultation), { isDestructive: true }),
+      renderConsultationTakedownButton(consultation),
     ]),
   ];
 }

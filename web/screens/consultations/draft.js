@@ -3,7 +3,12 @@
 /** @import { Statement } from "../../features/consultations/statements.js" */
 import { get, patch, post, remove } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { announce, questionField, readPeriod, renderOpeningFields } from "../../features/consultations/asking.js";
+import {
+  finishOpening,
+  readPeriod,
+  renderOpeningFields,
+  renderQuestionField,
+} from "../../features/consultations/asking.js";
 import { renderOriginLine } from "../../features/consultations/statements.js";
 import { capitalise } from "../../texts/formats.js";
 import { topicName } from "../../texts/names.js";
@@ -37,7 +42,7 @@ const removeStatement = ({ id }, statement_id) =>
   });
 
 /** @param {Draft} draft */
-function write(draft) {
+function openStatementForm(draft) {
   const id = newId();
   return openFormDialog({
     title: t("draft.write"),
@@ -89,7 +94,7 @@ function changeQuestion({ id, question }) {
     patch("/campaign/consultations/{consultation_id}", { path: { consultation_id: id }, body: { question } });
   return openFormDialog({
     title: t("draft.change_question"),
-    fields: (fields) => questionField(fields, question),
+    fields: (fields) => renderQuestionField(fields, question),
     save: async (values) => {
       await save(values.text("question"));
       return { successMessage: t("draft.changed"), undo: () => save(question) };
@@ -119,7 +124,7 @@ const openForAnswers = ({ id, unit, askerName, statements }) =>
         path: { consultation_id: id },
         body: readPeriod(values),
       });
-      return announce(id, unit, values);
+      return finishOpening(id, unit, values);
     },
   });
 
@@ -135,7 +140,8 @@ function renderStatementsCard(draft) {
     return { title: statement.text, description: renderOriginLine(statement), trailing };
   });
   const variant = count < MIN_STATEMENTS ? "primary" : "secondary";
-  const actions = count < MAX_STATEMENTS && button(t("draft.write"), () => write(draft), { variant, icon: "plus" });
+  const actions =
+    count < MAX_STATEMENTS && button(t("draft.write"), () => openStatementForm(draft), { variant, icon: "plus" });
   return card(
     { title: t("result.statements", { count }), actions },
     html`<p class="soft">${t("draft.limits", { low: MIN_STATEMENTS, high: MAX_STATEMENTS })}</p>${count ? itemList(entries) : nothing}`,

@@ -25,7 +25,7 @@ const renderLink = ({ id, question }) => html`<a href=${buildUrl(`/consultations
  * The questions of the units below are a list of their own.
  * @param {boolean} isLocal
  */
-const renderChooseList = (isLocal) =>
+const renderListMenu = (isLocal) =>
   html`<div class="toolbar">${listMenu(t("shell.list"), [
     { label: t("consultations.list.own"), href: buildUrl("/consultations"), isCurrent: !isLocal },
     {
@@ -43,8 +43,8 @@ function renderUnansweredCard(unanswered) {
     title: renderLink(consultation),
     trailing: renderDueTag(consultation),
   }));
-  const about = total(count, t("consultations.unanswered_about", { count }));
-  return count ? card({ title: t("consultations.unanswered") }, [about, itemList(entries)]) : nothing;
+  const summary = total(count, t("consultations.unanswered_about", { count }));
+  return count ? card({ title: t("consultations.unanswered") }, [summary, itemList(entries)]) : nothing;
 }
 
 /** @type {Screen} */
@@ -82,7 +82,7 @@ export default function consultations({ unit, query }) {
   return () =>
     page({ title: t("consultations.title"), actions }, [
       renderUnansweredCard(unanswered.value ?? []),
-      local === undefined ? nothing : renderChooseList(local),
+      local === undefined ? nothing : renderListMenu(local),
       card({}, renderContent()),
     ]);
 }

@@ -3,10 +3,10 @@
 /** @import { Content, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
 import {
-  arrange,
+  arrangeResult,
   renderAgreementList,
   renderBoardAnswer,
-  renderSharesWithKey,
+  renderSharesWithLegend,
   renderTooFew,
   verdictText,
   verdictTitle,
@@ -28,7 +28,7 @@ const STATEMENTS_SHOWN = 3;
  * A presenter's remote control sends the page keys.
  * @type {Record<string, number>}
  */
-const STEPS = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
+const STEP_BY_KEY = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
 
 /** @type {(id: string) => Promise<Results>} */
 async function fetchResults(id) {
@@ -45,7 +45,7 @@ function slidesOf(results) {
   const caveat = html`<p class="soft">${t("result.self_selected")}</p>`;
   const reply = board_answer ? [slide(renderBoardAnswer(results, results.askerName))] : [];
   if (!statement_result) return [slide([card({}, renderResultBars(options, counts, answers)), caveat]), ...reply];
-  const result = arrange({ ...results, statement_result });
+  const result = arrangeResult({ ...results, statement_result });
   if (!result.hasShares) return [slide(renderTooFew()), ...reply];
   const renderSection = (/** @type {"uniting" | "dividing"} */ name, /** @type {Content} */ content) =>
     card({ title: verdictTitle(name, result) }, html`<p class="soft">${verdictText(name, result)}</p>${content}`);
@@ -54,7 +54,7 @@ function slidesOf(results) {
   const questions = mostDivisive.map((row, index) => ({
     above: t("presentation.question", { number: index + 1, count: mostDivisive.length }),
     title: row.text,
-    content: html`${card({}, html`<div class="columns wide">${renderSharesWithKey(row, result)}</div>`)}
+    content: html`${card({}, html`<div class="columns wide">${renderSharesWithLegend(row, result)}</div>`)}
       ${card({ title: t("presentation.discuss") }, html`<p>${t("presentation.prompts")}</p>`)}`,
   }));
   const dividing = questions.length ? questions : [slide(renderSection("dividing", nothing))];
@@ -70,24 +70,24 @@ export default function presentation({ path: { id = "" }, query }) {
    * Returns the number of the slide to show, which is `wanted` if there is such a slide.
    * @param {Slide[]} slides
    */
-  const numberIn = (slides) => Math.max(1, Math.min(wanted, slides.length));
+  const slideNumberIn = (slides) => Math.max(1, Math.min(wanted, slides.length));
 
   /** @param {number} step */
   function move(step) {
     const slides = results.value ? slidesOf(results.value) : [];
-    wanted = numberIn(slides) + step;
-    history.replaceState(null, "", currentUrlWith({ slide: numberIn(slides) }));
+    wanted = slideNumberIn(slides) + step;
+    history.replaceState(null, "", currentUrlWith({ slide: slideNumberIn(slides) }));
     rerender();
   }
   addEventListener("keydown", ({ key, altKey, metaKey }) => {
-    if (key in STEPS && !altKey && !metaKey) move(STEPS[key] ?? 0);
+    if (key in STEP_BY_KEY && !altKey && !metaKey) move(STEP_BY_KEY[key] ?? 0);
   });
 
   /** @param {Results} value */
-  function view(value) {
+  function renderPresentation(value) {
     if (value.status !== "closed" || !value.is_final) return messagePage(t("presentation.too_early"), null, close);
     const slides = slidesOf(value);
-    const number = numberIn(slides);
+    const number = slideNumberIn(slides);
     const { above, title, content } = slides[number - 1] ?? {};
     const options = { isIconOnly: true, isRepeatable: true };
     return html`<div class="presentation">
@@ -103,6 +103,6 @@ export default function presentation({ path: { id = "" }, query }) {
   }
   return () =>
     results.value
-      ? renderResource(results, view)
-      : page({ title: t("presentation.title") }, renderResource(results, view));
+      ? renderResource(results, renderPresentation)
+      : page({ title: t("presentation.title") }, renderResource(results, renderPresentation));
 }

@@ -84,7 +84,7 @@ function drawSample({ id }) {
 }
 
 /** @param {Wave} wave */
-function close({ id, answered }) {
+function closeWave({ id, answered }) {
   const title = t("panel.close");
   const message = t(answered < MIN_ANSWERS ? "panel.close_few" : "panel.close_about");
   return confirmAndMutate({ title, message, confirmLabel: title }, async () => {
@@ -99,7 +99,7 @@ function actionsOf(wave) {
   const options = /** @type {const} */ ({ variant: wave.invited ? "secondary" : "primary", icon: "mail" });
   return {
     actions: button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => drawSample(wave), options),
-    menuItems: [button(t("panel.close"), () => close(wave))],
+    menuItems: [button(t("panel.close"), () => closeWave(wave))],
   };
 }
 

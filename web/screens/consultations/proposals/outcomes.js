@@ -2,6 +2,7 @@
 
 /** @import { Unit } from "../../../types.js" */
 /** @import { Proposal } from "../../../features/proposals/views.js" */
+/** @import { ErrorFormatter } from "../../../ui/errors.js" */
 import { getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
@@ -26,13 +27,13 @@ const renderQuote = (proposals) =>
 
 /**
  * An author or another officer may have deleted a proposal meanwhile.
- * @type {import("../../../ui/errors.js").ErrorFormatter}
+ * @type {ErrorFormatter}
  */
-const explain = ({ errors }) => ("ids" in errors ? t("proposals.gone") : undefined);
+const formatGoneError = ({ errors }) => ("ids" in errors ? t("proposals.gone") : undefined);
 
 /** @type {(proposals: Proposal[], kind: "answer" | "decline") => unknown} */
-export function answer(proposals, kind) {
-  const text = {
+export function replyToProposals(proposals, kind) {
+  const textOptions = {
     rows: 5,
     maxLength: 2000,
     hint: t("proposals.answer_hint"),
@@ -41,8 +42,9 @@ export function answer(proposals, kind) {
   return openFormDialog({
     title: t(`proposals.${kind}`),
     submitLabel: t(`proposals.${kind}.submit`),
-    formatError: explain,
-    fields: (fields) => html`${renderQuote(proposals)}${fields.textarea("text", t(`proposals.${kind}.text`), text)}`,
+    formatError: formatGoneError,
+    fields: (fields) =>
+      html`${renderQuote(proposals)}${fields.textarea("text", t(`proposals.${kind}.text`), textOptions)}`,
     save: async (values) => {
       const body = { ids: idsOf(proposals), text: values.text("text"), is_declined: kind === "decline" };
       const { count } = await post("/campaign/proposals/answer", { body });
@@ -62,7 +64,7 @@ export function passUp(proposals, unit) {
   });
   const form = new Form({
     submitLabel: t("proposals.pass"),
-    formatError: explain,
+    formatError: formatGoneError,
     fields: (fields) => {
       const options = { value: above.value?.[0]?.value, hint: t("proposals.pass.hint") };
       return html`${renderQuote(proposals)}${fields.choices("to_unit", t("proposals.pass.to"), above.value ?? [], options)}`;
@@ -80,7 +82,7 @@ export function passUp(proposals, unit) {
  * Adds the proposals as statements to one of the unit's draft consultations, or to a new one. A single proposal can be reworded.
  * @type {(proposals: Proposal[], unit: Unit) => unknown}
  */
-export function include(proposals, unit) {
+export function includeInConsultation(proposals, unit) {
   const newDraftId = newId();
   const single = proposals.length === 1 ? proposals[0] : undefined;
   const drafts = createStaticResource(async () => {
@@ -98,21 +100,21 @@ export function include(proposals, unit) {
     chosenId = value;
     rerender();
   };
-  const question = {
+  const questionOptions = {
     maxLength: 500,
     hint: t("proposals.include.question_hint"),
     errorMessage: t("consultations.impersonal"),
   };
-  const wording = { value: single?.text, maxLength: MAX_LENGTH, hint: t("proposals.include.wording_hint") };
+  const wordingOptions = { value: single?.text, maxLength: MAX_LENGTH, hint: t("proposals.include.wording_hint") };
   const refused = t("proposals.include.refused");
   const form = new Form({
     submitLabel: t("proposals.include.submit"),
-    formatError: (error) => ("text" in error.errors ? refused : explain(error)),
+    formatError: (error) => ("text" in error.errors ? refused : formatGoneError(error)),
     fields: (fields) => {
       const choices = [...(drafts.value ?? []), { value: newDraftId, label: t("proposals.include.new") }];
-      return html`${single ? fields.textarea("text", t("proposals.include.wording"), wording) : renderQuote(proposals)}
+      return html`${single ? fields.textarea("text", t("proposals.include.wording"), wordingOptions) : renderQuote(proposals)}
         ${choices.length > 1 ? fields.choices("consultation_id", t("proposals.include.draft"), choices, { value: draftId(), onChange }) : nothing}
-        ${isNewDraft() ? fields.input("question", t("proposals.include.question"), question) : nothing}
+        ${isNewDraft() ? fields.input("question", t("proposals.include.question"), questionOptions) : nothing}
         <p class="soft">${t("proposals.include.about")}</p>`;
     },
     save: async (values) => {
@@ -142,13 +144,13 @@ const setOriginal = (ids, original_id) => post("/campaign/proposals/join", { bod
  * Makes one of the proposals the original, and the others its duplicates.
  * @param {Proposal[]} proposals
  */
-export function join(proposals) {
+export function joinDuplicates(proposals) {
   const choices = proposals.map(({ id, text }) => ({ value: id, label: text }));
   const options = { value: choices[0]?.value, hint: t("proposals.join.hint") };
   return openFormDialog({
     title: t("proposals.join"),
     submitLabel: t("proposals.join.submit"),
-    formatError: explain,
+    formatError: formatGoneError,
     fields: (fields) => fields.choices("original_id", t("proposals.join.original"), choices, options),
     save: async (values) => {
       await setOriginal(idsOf(proposals), values.text("original_id"));
@@ -161,11 +163,11 @@ export function join(proposals) {
  * Releases all duplicates of an original.
  * @param {Proposal} proposal
  */
-export const separate = ({ id, duplicates }) =>
+export const separateDuplicates = ({ id, duplicates }) =>
   runMutation(async () => {
     await setOriginal([id], null);
     return { successMessage: t("proposals.separate.done"), undo: () => setOriginal(idsOf(duplicates), id) };
-  }, explain);
+  }, formatGoneError);
 
 /** @param {Proposal[]} proposals */
 export function deleteProposals(proposals) {
@@ -177,7 +179,7 @@ export function deleteProposals(proposals) {
   return confirmAndMutate(
     { title, message: t("proposals.delete_about"), confirmLabel: t("proposals.delete") },
     change,
-    explain,
+    formatGoneError,
   );
 }
 
@@ -185,7 +187,7 @@ export function deleteProposals(proposals) {
 export function chooseProposalTopic(proposal) {
   const topics = createStaticResource(async () => [{ value: "", label: "–" }, ...topicOptions(await fetchTopics())]);
   const form = new Form({
-    formatError: explain,
+    formatError: formatGoneError,
     fields: (fields) =>
       html`${renderQuote([proposal])}${fields.select("topic", t("proposals.topic"), topics.value ?? [], { value: proposal.topic })}`,
     save: async (values) => {

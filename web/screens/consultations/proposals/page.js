@@ -1,4 +1,16 @@
-/** The unit's inbox of proposals, and those that it has handled. */
+/**
+ * The page on which the officers of a unit, such as a branch, handle proposals. A proposal is a short suggestion about
+ * policy, such as "run night buses at weekends", from a member, a meeting, or a voter whom volunteers met at the door.
+ *
+ * A proposal lies in the inbox of its `to_unit`, with the status "waiting", until an officer gives it an outcome:
+ *
+ *     answer, decline    The officer writes a reply, and the proposal is handled.
+ *     pass up            It moves to the inbox of a unit above, which becomes its `to_unit`.
+ *     include            It goes into the draft of a consultation, which is a ballot among the members. Its status is
+ *                        then "included", but it stays in the inbox until the consultation opens.
+ *
+ * Proposals that say the same can be joined. One of them then lists the others as its `duplicates`, which share its outcome.
+ */
 
 /** @import { Content, Screen, Unit } from "../../../types.js" */
 /** @import { Proposal } from "../../../features/proposals/views.js" */
@@ -15,93 +27,156 @@ import { Table } from "../../../ui/table.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { count } from "./count.js";
-import { answer, chooseProposalTopic, deleteProposals, include, join, passUp, separate } from "./outcomes.js";
+import {
+  chooseProposalTopic,
+  deleteProposals,
+  includeInConsultation,
+  joinDuplicates,
+  passUp,
+  replyToProposals,
+  separateDuplicates,
+} from "./outcomes.js";
 
+/** The API's names for the two lists: the inbox, and the proposals that have left it. */
 const VIEWS = /** @type {const} */ (["waiting", "handled"]);
 const MAX_SELECTED = 100;
 
 /**
- * The key changes when a proposal is put in a draft, which unticks its row.
+ * The table remembers its ticked rows by key. An included proposal stays in the inbox, so the key has the status too, in
+ * order to untick the row.
+ *
  * @param {Proposal} proposal
  */
-const keyOf = ({ id, status }) => `${id}-${status}`;
+const rowKeyOf = ({ id, status }) => `${id}-${status}`;
 
 /**
- * Returns the buttons for the four outcomes.
- * @type {(proposals: Proposal[], unit: Unit) => Content[]}
+ * Only a proposal's `to_unit` can change it, but the unit that passed it up still lists it as handled.
+ *
+ * @param {Proposal} proposal
+ * @param {Unit} unit
  */
-const renderOutcomeButtons = (proposals, unit) => [
-  button(t("proposals.include"), () => include(proposals, unit), { icon: "megaphone" }),
-  unit.code !== PARTY ? button(t("proposals.pass"), () => passUp(proposals, unit), { icon: "arrow-up" }) : nothing,
-  button(t("proposals.answer"), () => answer(proposals, "answer"), { icon: "reply" }),
-  button(t("proposals.decline"), () => answer(proposals, "decline"), { icon: "x" }),
-];
+const isPassedUp = (proposal, unit) => proposal.to_unit !== unit.code;
+
+/**
+ * @param {Proposal[]} proposals
+ * @param {Unit} unit
+ * @returns {Content[]}
+ */
+function renderOutcomeButtons(proposals, unit) {
+  const hasUnitAbove = unit.code !== PARTY;
+  return [
+    button(t("proposals.include"), () => includeInConsultation(proposals, unit), { icon: "megaphone" }),
+    hasUnitAbove ? button(t("proposals.pass"), () => passUp(proposals, unit), { icon: "arrow-up" }) : nothing,
+    button(t("proposals.answer"), () => replyToProposals(proposals, "answer"), { icon: "reply" }),
+    button(t("proposals.decline"), () => replyToProposals(proposals, "decline"), { icon: "x" }),
+  ];
+}
 
 /** @param {Proposal[]} proposals */
 const renderDeleteButton = (proposals) =>
   button(t("proposals.delete"), () => deleteProposals(proposals), { icon: "trash" });
 
-/** @type {(proposal: Proposal, unit: Unit) => Content} */
+/**
+ * @param {Proposal} proposal
+ * @param {Unit} unit
+ */
 function renderRowMenu(proposal, unit) {
-  const { to_unit, status, consultation_id, duplicates } = proposal;
-  if (to_unit !== unit.code) return nothing;
+  if (isPassedUp(proposal, unit)) return nothing;
+  const { status, consultation_id, duplicates } = proposal;
   const isWaiting = status === "waiting";
   const canSeparate = isWaiting && duplicates.length > 0;
-  const entries = [
-    ...(isWaiting ? renderOutcomeButtons([proposal], unit) : []),
+  const outcomeButtons = isWaiting ? renderOutcomeButtons([proposal], unit) : [];
+  const menuItems = [
+    ...outcomeButtons,
     consultation_id && button(t("proposals.see_consultation"), buildUrl(`/consultations/${consultation_id}`)),
-    canSeparate && button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
+    canSeparate && button(t("proposals.separate"), () => separateDuplicates(proposal), { icon: "split" }),
+    // Without a topic, this button is in the topic's cell instead.
     proposal.topic && button(t("proposals.choose_topic"), () => chooseProposalTopic(proposal), { icon: "pencil" }),
     renderDeleteButton([proposal]),
   ];
-  return moreMenu(entries, proposalExcerpt(proposal));
+  return moreMenu(menuItems, proposalExcerpt(proposal));
 }
 
 /**
- * A proposal from the doors arrives without a topic.
- * @type {(proposal: Proposal, unit: Unit) => Content}
+ * Shows the topic, such as "Housing". A voter's proposal arrives without one, so the cell then offers to choose it.
+ *
+ * @param {Proposal} proposal
+ * @param {Unit} unit
  */
 function renderTopicCell(proposal, unit) {
-  if (proposal.topic || proposal.to_unit !== unit.code) return capitalise(topicName(proposal.topic));
+  const needsTopic = !proposal.topic && !isPassedUp(proposal, unit);
+  if (!needsTopic) return capitalise(topicName(proposal.topic));
   return button(t("proposals.choose_topic"), () => chooseProposalTopic(proposal), {
     ariaContext: proposalExcerpt(proposal),
   });
 }
 
-/** @type {(selected: Proposal[], unit: Unit) => Content} */
+/**
+ * @param {Proposal} proposal
+ * @param {boolean} isInbox
+ */
+function renderTextCell(proposal, isInbox) {
+  const duplicates = proposal.duplicates.map(
+    (duplicate) => html`<p class="duplicate">${duplicate.text}<small class="detail">${sourceOf(duplicate)}</small></p>`,
+  );
+  const awaitsOutcome = isInbox && proposal.status === "waiting";
+  return html`<div class="proposal">
+    <p><b>${proposal.text}</b><small class="detail">${sourceOf(proposal)}</small></p>
+    ${duplicates}
+    ${awaitsOutcome ? nothing : renderOutcome(proposal)}</div>`;
+}
+
+/**
+ * Renders the buttons for the inbox's ticked proposals, or says why there are none.
+ *
+ * @param {Proposal[]} selected
+ * @param {Unit} unit
+ */
 function renderSelectionBar(selected, unit) {
   if (!selected.length) return html`<p class="soft">${t("proposals.select")}</p>`;
-  if (selected.length > MAX_SELECTED)
+  if (selected.length > MAX_SELECTED) {
     return html`<p class="soft">${t("proposals.too_many", { count: MAX_SELECTED })}</p>`;
-  if (selected.some(({ status }) => status !== "waiting")) return html`<p class="soft">${t("proposals.in_draft")}</p>`;
+  }
+  const someAreInDraft = selected.some(({ status }) => status !== "waiting");
+  if (someAreInDraft) return html`<p class="soft">${t("proposals.in_draft")}</p>`;
+  const canJoin = selected.length > 1;
   return html`${renderOutcomeButtons(selected, unit)}
-    ${selected.length > 1 ? button(t("proposals.join"), () => join(selected), { icon: "link" }) : nothing}
+    ${canJoin ? button(t("proposals.join"), () => joinDuplicates(selected), { icon: "link" }) : nothing}
     ${moreMenu([renderDeleteButton(selected)])}`;
 }
 
-/** @type {(proposal: Proposal, isInbox: boolean) => Content} */
-const describe = (proposal, isInbox) => html`<div class="proposal">
-  <p><b>${proposal.text}</b><small class="detail">${sourceOf(proposal)}</small></p>
-  ${proposal.duplicates.map((duplicate) => html`<p class="duplicate">${duplicate.text}<small class="detail">${sourceOf(duplicate)}</small></p>`)}
-  ${isInbox && proposal.status === "waiting" ? nothing : renderOutcome(proposal)}</div>`;
+/**
+ * @param {(typeof VIEWS)[number]} currentView
+ * @param {number | undefined} inboxCount
+ */
+function renderViewMenu(currentView, inboxCount) {
+  const links = VIEWS.map((view) => ({
+    label: t(`proposals.list.${view}`),
+    href: buildUrl("/consultations/proposals", { list: view }),
+    isCurrent: view === currentView,
+    count: view === "waiting" ? inboxCount : undefined,
+  }));
+  return listMenu(t("shell.list"), links);
+}
 
 /** @type {Screen} */
-export default function proposals({ unit, query }) {
+export default function proposalsScreen({ unit, query }) {
   const view = query.get("list") === "handled" ? "handled" : "waiting";
   const isInbox = view === "waiting";
-  const list = createPagedResource((cursor) =>
+  const proposals = createPagedResource((cursor) =>
     get("/campaign/proposals", { query: { unit: unit.code, view, cursor } }),
   );
-  const waiting = createResource(() => count(unit));
+  const inboxCount = createResource(() => count(unit));
+  // A table that is given a `checkboxLabel` has a checkbox in each row.
+  const checkboxOptions = isInbox ? { checkboxLabel: proposalExcerpt } : {};
   /** @type {Table<Proposal>} */
   const table = new Table({
     label: t(`proposals.list.${view}`),
-    key: keyOf,
-    // `checkboxLabel` gives each row a checkbox.
-    ...(isInbox && { checkboxLabel: (/** @type {Proposal} */ proposal) => proposalExcerpt(proposal) }),
+    key: rowKeyOf,
+    ...checkboxOptions,
     empty: emptyState(t(`proposals.none.${view}`)),
     columns: [
-      { label: t("proposals.text"), cell: (proposal) => describe(proposal, isInbox) },
+      { label: t("proposals.text"), cell: (proposal) => renderTextCell(proposal, isInbox) },
       {
         label: t("proposals.topic"),
         cell: (proposal) => renderTopicCell(proposal, unit),
@@ -111,21 +186,15 @@ export default function proposals({ unit, query }) {
     ],
   });
   return () => {
-    const lists = VIEWS.map((name) => ({
-      label: t(`proposals.list.${name}`),
-      href: buildUrl("/consultations/proposals", { list: name }),
-      isCurrent: name === view,
-      count: name === "waiting" ? waiting.value : undefined,
-    }));
-    const shown = list.value?.items ?? [];
-    const selected = shown.filter((proposal) => table.selected.has(keyOf(proposal)));
-    const rows = renderResource(list, ({ items, loadMore }) =>
-      table.render(items, { loadMore, total: isInbox ? waiting.value : undefined }),
-    );
+    const listed = proposals.value?.items ?? [];
+    const selected = listed.filter((proposal) => table.selected.has(rowKeyOf(proposal)));
+    const total = isInbox ? inboxCount.value : undefined;
+    const rows = renderResource(proposals, ({ items, loadMore }) => table.render(items, { loadMore, total }));
+    const selectionBar = isInbox && listed.length ? renderSelectionBar(selected, unit) : nothing;
     return page(
       { title: t("consultations.title"), tabTitle: t("tab.proposals") },
-      html`<div class="toolbar ${selected.length ? "has-selection" : ""}">${listMenu(t("shell.list"), lists)}
-        ${isInbox && shown.length ? renderSelectionBar(selected, unit) : nothing}</div>${card({}, rows)}`,
+      html`<div class="toolbar ${selected.length ? "has-selection" : ""}">${renderViewMenu(view, inboxCount.value)}
+        ${selectionBar}</div>${card({}, rows)}`,
     );
   };
 }

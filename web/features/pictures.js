@@ -11,7 +11,7 @@ import { confirmAndMutate } from "../ui/mutation.js";
 
 /**
  * What has the picture. `seed` and `icon` choose the cover that is shown without one.
- * @typedef {object} Owner
+ * @typedef {object} PictureOwner
  * @property {Membership["PublicPicture"] | null} picture
  * @property {string} seed
  * @property {IconName} icon
@@ -65,13 +65,13 @@ async function encode(file) {
   return encoded;
 }
 
-/** @param {Owner} owner */
-function edit({ picture, store }) {
-  const file = { type: "file", accept: "image/jpeg,image/png,image/webp", isOptional: Boolean(picture) };
+/** @param {PictureOwner} owner */
+function openPictureForm({ picture, store }) {
+  const fileOptions = { type: "file", accept: "image/jpeg,image/png,image/webp", isOptional: Boolean(picture) };
   return openFormDialog({
     title: t(picture ? "picture.change" : "picture.upload"),
     fields: (fields) => html`
-      ${fields.input("image", t("picture.file"), { ...file, hint: t("picture.file_hint"), errorMessage: t("picture.invalid") })}
+      ${fields.input("image", t("picture.file"), { ...fileOptions, hint: t("picture.file_hint"), errorMessage: t("picture.invalid") })}
       ${fields.input("alt", t("picture.alt"), { value: picture?.alt, maxLength: 200, hint: t("picture.alt_hint") })}`,
     save: async (values) => {
       const chosen = values.data.get("image");
@@ -84,7 +84,7 @@ function edit({ picture, store }) {
   });
 }
 
-/** @param {Owner} owner */
+/** @param {PictureOwner} owner */
 function askAndRemove({ remove }) {
   const question = { title: t("picture.remove_title"), message: t("picture.remove_about") };
   return confirmAndMutate({ ...question, confirmLabel: t("picture.remove") }, async () => {
@@ -94,7 +94,7 @@ function askAndRemove({ remove }) {
 }
 
 /**
- * @param {Owner} owner
+ * @param {PictureOwner} owner
  * @param {Content} [note] Says where the picture is shown.
  */
 export function renderPictureCard(owner, note) {
@@ -105,7 +105,7 @@ export function renderPictureCard(owner, note) {
     html`<img class="picture-preview" src=${picture?.small_url ?? coverUrl(seed, icon, "card")} alt=${picture?.alt ?? ""}>
       ${note ? html`<p class="soft">${note}</p>` : nothing}
       <div class="buttons">
-        ${canUpload ? button(t(picture ? "picture.change" : "picture.upload"), () => edit(owner), { icon: "image" }) : nothing}
+        ${canUpload ? button(t(picture ? "picture.change" : "picture.upload"), () => openPictureForm(owner), { icon: "image" }) : nothing}
         ${picture ? button(t("picture.remove"), () => askAndRemove(owner), { variant: "tertiary", isDestructive: true }) : nothing}
       </div>`,
   );

@@ -22,7 +22,7 @@ import { t } from "./texts/index.js";
  */
 /**
  * `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone, or empty for at once.
- * @typedef {{text: string, time: string}} Typed
+ * @typedef {{text: string, time: string}} MessageDraft
  */
 
 const MAX_BYTES = 5_000_000;
@@ -55,12 +55,12 @@ export class MessageFields {
 
   /**
    * @param {string} unit The unit that writes.
-   * @param {{text?: string, time?: string | undefined, onChange?: (typed: Typed) => void}} draft
+   * @param {{text?: string, time?: string | undefined, onChange?: (typed: MessageDraft) => void}} draft
    */
   constructor(unit, { text = "", time = "", onChange } = {}) {
     this.typed = { text, time };
     this.onChange = onChange;
-    this.replyNotice = createReplyNotice(unit);
+    this.renderReplyNotice = createReplyNotice(unit);
   }
 
   /** The files as a request has them. */
@@ -74,7 +74,7 @@ export class MessageFields {
     return day ? instantOf(day, time) : null;
   }
 
-  /** @param {Partial<Typed>} changes */
+  /** @param {Partial<MessageDraft>} changes */
   #change(changes) {
     Object.assign(this.typed, changes);
     this.onChange?.(this.typed);
@@ -130,8 +130,8 @@ export class MessageFields {
   #preview() {
     const text = this.typed.text.trim();
     const formatted = createStaticResource(async () => (text ? formattedText(text) : t("mailings.preview_needs")));
-    const view = () => renderResource(formatted, (content) => html`<div class="text-panel">${content}</div>`);
-    return openDialog(t("mailings.preview"), view, { isWide: true });
+    const renderPreview = () => renderResource(formatted, (content) => html`<div class="text-panel">${content}</div>`);
+    return openDialog(t("mailings.preview"), renderPreview, { isWide: true });
   }
 
   /**
@@ -151,7 +151,7 @@ export class MessageFields {
           ${button(t("mailings.preview"), () => this.#preview(), controlOptions)}
         </div>
       </div>
-      ${this.#renderFilesField(fields)} ${holdsScope("mail:send") ? this.#timeField(fields) : nothing} ${this.replyNotice()}`;
+      ${this.#renderFilesField(fields)} ${holdsScope("mail:send") ? this.#renderTimeField(fields) : nothing} ${this.renderReplyNotice()}`;
   }
 
   /** @param {Fields} fields */
@@ -172,7 +172,7 @@ export class MessageFields {
   }
 
   /** @param {Fields} fields */
-  #timeField(fields) {
+  #renderTimeField(fields) {
     return fields.input("send_at", t("mailings.send_at"), {
       type: "datetime-local",
       isOptional: true,
@@ -187,7 +187,7 @@ export class MessageFields {
    * Returns the sentence for a file that the mail service refused, or undefined for any other error.
    * @param {ApiError} error
    */
-  explain(error) {
+  describeFileError(error) {
     const file = /** @type {{index: number, cause: Cause} | undefined} */ (error.more.file);
     return file && describeRefusal(this.#files[file.index]?.name ?? "", file.cause);
   }
@@ -200,7 +200,7 @@ export class MessageFields {
     try {
       await request({ text: this.typed.text.trim() || null, files: this.files, send_at: this.#sendAt });
     } catch (error) {
-      const fileRefusal = error instanceof ApiError && this.explain(error);
+      const fileRefusal = error instanceof ApiError && this.describeFileError(error);
       throw fileRefusal ? new ValidationError({ files: fileRefusal }) : error;
     }
   }

@@ -1,5 +1,19 @@
-/** Whom a mailing is for, and the draft that carries a selection from another screen to the form. */
+/**
+ * The selection of a mailing, which says whom it is for among the people of a unit. The forms for mailings and for
+ * invitations share its menu and its descriptions. These are the usual selections:
+ *
+ *     { member_list: "unpaid" }                     a named list of members; `{}` means the list "all"
+ *     { member_list: "board" }                      the officers on the unit's board
+ *     { member_list: "prospects" }                  people who are not members, but have agreed to be contacted
+ *     { role: "treasurer" }                         the holders of a role
+ *     { member_list: "new", interest: "school" }    a list, narrowed by an `interest` or a `competence`
+ *     { member_ids: […] }                           members who were picked one by one
+ *
+ * The menu offers the first four. The last two are made on other screens, which pass them on in the mailing's draft.
+ * A selection's audience is the server's count of those who would get the mail, and of those who would not.
+ */
 
+/** @import { Fields } from "../../ui/fields.js" */
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { withLabels } from "../../texts/names.js";
@@ -10,38 +24,51 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Omit<Mail["CountRequest"], "unit" | "sent_as">} Selection */
 /**
- * Participants of an activity whom a selection lacks.
+ * When an officer writes to an activity's participants: how many of them could not be selected, for one reason.
  * @typedef {{reason: "guest" | "waiting" | "other_unit" | "over_limit", count: number}} LeftOut
  */
 
 /** The most members that a selection can name by their ids. */
 export const MAX_CHOSEN = 1000;
+/** The named lists that exist both in the member register and as recipients of mail. */
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
+/** Members are tagged with words from a vocabulary, such as "school". A word is of one of these kinds. */
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
 
-/**
- * Returns the options of a form's menu of recipients. `selectionOf` turns the chosen option into a selection:
- * "unpaid" becomes `{ member_list: "unpaid" }`, and "holders" becomes a selection with a `role`, at first the chair's.
- */
-export const listChoices = (withProspects = true) =>
-  [...MAIL_LISTS, .../** @type {const} */ (["board", "holders", "prospects"])]
-    .filter((value) => withProspects || value !== "prospects")
-    .map((value) => ({ value, label: t(`mailings.list.${value}`) }));
+/** The menu's choices: the named lists, and "holders" for the holders of a role. */
+const CHOICES = /** @type {const} */ ([...MAIL_LISTS, "board", "holders", "prospects"]);
 
-/** @type {(choice: string) => Selection | undefined} */
+/** Returns the options of a form's menu of recipients. */
+export function listChoices(withProspects = true) {
+  const choices = withProspects ? CHOICES : CHOICES.filter((choice) => choice !== "prospects");
+  return choices.map((value) => ({ value, label: t(`mailings.list.${value}`) }));
+}
+
+/**
+ * Returns the selection for a choice in the menu, or undefined if it is not one of `CHOICES`.
+ * @param {string} choice
+ * @returns {Selection | undefined}
+ */
 export function selectionOf(choice) {
+  // This starts with the chair's role, and `roleField` then lets the user pick another.
   if (choice === "holders") return { role: /** @type {Selection["role"]} */ (FIRST_LEADER) };
   if (choice === "board" || choice === "prospects") return { member_list: choice };
   const member_list = MAIL_LISTS.find((list) => list === choice);
   return member_list ? { member_list } : undefined;
 }
 
-/** @param {Selection} selection */
-export const choiceOf = ({ role, member_list }) => (role ? "holders" : (member_list ?? "all"));
+/**
+ * The reverse of `selectionOf`. It is only for a selection that the menu can make.
+ * @param {Selection} selection
+ */
+export function choiceOf({ role, member_list }) {
+  if (role) return "holders";
+  return member_list ?? "all";
+}
 
 /**
  * Asks which role, if the selection is of a role's holders.
- * @param {import("../../ui/fields.js").Fields} fields
+ * @param {Fields} fields
  * @param {Selection} selection
  * @param {(selection: Selection) => void} onChange
  */
@@ -56,27 +83,35 @@ export function roleField(fields, { role }, onChange) {
 
 /**
  * Says how many will get a message.
- * @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown}
+ * @param {Mail["AudienceResponse"]} audience
+ * @param {Selection} selection
  */
-export const describeAudience = ({ recipients: count }, { member_list }) =>
-  member_list === "prospects"
-    ? html`<p><b>${t("mailings.prospects_get", { count })}</b></p><p class="soft">${t("mailings.prospects_about")}</p>`
-    : html`<p><b>${t("mailings.will_get", { count })}</b></p>`;
+export function describeAudience(audience, selection) {
+  const count = audience.recipients;
+  if (selection.member_list !== "prospects") return html`<p><b>${t("mailings.will_get", { count })}</b></p>`;
+  return html`<p><b>${t("mailings.prospects_get", { count })}</b></p><p class="soft">${t("mailings.prospects_about")}</p>`;
+}
 
 /**
- * Says how many can get a letter, if any.
- * @type {(audience: Mail["AudienceResponse"], selection: Selection) => string}
+ * Says how many can get the message as a printed letter instead, or returns "" if nobody can. Letters are for members who
+ * have no e-mail address (`no_address`), or one from which mail has bounced. They are never printed for prospects.
+ * @param {Mail["AudienceResponse"]} audience
+ * @param {Selection} selection
  */
-export function describeLetters({ no_address, bounced_before }, { member_list }) {
-  const count = member_list === "prospects" ? 0 : no_address + bounced_before;
+export function describeLetters(audience, selection) {
+  if (selection.member_list === "prospects") return "";
+  const count = audience.no_address + audience.bounced_before;
   return count ? t("mailings.by_letter", { count }) : "";
 }
 
-/** @param {Session} session */
+/**
+ * Returns the key under which `sessionStorage` has this user's draft of a mailing. `subject` is their member id.
+ * @param {Session} session
+ */
 export const draftKey = (session) => `mailing:${session.subject}`;
 
 /**
- * Opens the form for a new mailing. The text of an earlier draft is kept.
+ * Stores a selection in the draft, and opens the form for a new mailing. The text of an earlier draft is kept.
  * @param {Session} session
  * @param {string} unit
  * @param {Selection} selection
@@ -88,22 +123,25 @@ export function writeTo(session, unit, selection, leftOut = []) {
   location.assign(buildUrl("/mailings/new", { unit }));
 }
 
-/** Reads the interests and competences by which a selection can be filtered, with their labels. */
+/** Fetches the interests and competences by which a selection can be narrowed, with their labels. */
 export const fetchVocabulary = async () => withLabels(await getAll("/membership/vocabulary", { query: {} }));
 
 /**
- * `Alla medlemmar · Intresse: Skola`, or the number of chosen members.
+ * Describes a selection, as in "All members · Interest: School" or "12 selected members".
  * @param {Selection} selection
- * @param {Membership["WordResponse"][]} words
+ * @param {Membership["WordResponse"][]} vocabulary A word that is not in it is shown as it is stored.
  */
-export function describeSelection(selection, words = []) {
+export function describeSelection(selection, vocabulary = []) {
   if (selection.member_ids) return t("mailings.chosen", { count: selection.member_ids.length });
-  const filters = WORD_KINDS.filter((kind) => selection[kind]).map((kind) => {
-    const known = words.find((word) => word.kind === kind && word.word === selection[kind]);
-    return `${t(`members.filter.${kind}`)}: ${known?.label ?? selection[kind]}`;
+  const filteredKinds = WORD_KINDS.filter((kind) => selection[kind]);
+  const filters = filteredKinds.map((kind) => {
+    const word = selection[kind];
+    const entry = vocabulary.find((candidate) => candidate.kind === kind && candidate.word === word);
+    const kindLabel = t(`members.filter.${kind}`);
+    return `${kindLabel}: ${entry?.label ?? word}`;
   });
-  const list = selection.role
+  const listName = selection.role
     ? t("mailings.holders_of", { role: roleInSentence(selection.role) })
     : t(`mailings.list.${selection.member_list ?? "all"}`);
-  return [list, ...filters].join(" · ");
+  return [listName, ...filters].join(" · ");
 }

@@ -42,17 +42,17 @@ import "./results.js";
 /** The value that stands for the custom selection among the named lists. */
 const CUSTOM = "custom";
 /** The reasons for which a selected person gets no mail. */
-const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
+const NO_MAIL_REASONS = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
 
 /** @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
 const renderSummary = (audience, selection) => html`
   ${describeAudience(audience, selection)}
-  ${OBSTACLES.filter((reason) => audience[reason]).map(
+  ${NO_MAIL_REASONS.filter((reason) => audience[reason]).map(
     (reason) => html`<p class="soft">${t(`mailings.reason.${reason}`)}: ${formatNumber(audience[reason])}</p>`,
   )}`;
 
 /** @param {LeftOut[]} leftOut */
-function describeLeftOut(leftOut) {
+function renderLeftOut(leftOut) {
   const total = leftOut.reduce((sum, { count }) => sum + count, 0);
   if (!total) return nothing;
   const lines = leftOut.map(
@@ -78,7 +78,7 @@ class Composer {
     this.customSelection = member_ids || interest || competence ? this.draft.selection : null;
     /** The names of interests and competences, with which the custom selection is described. */
     this.vocabulary = createResource(async () => (interest || competence ? fetchVocabulary() : []));
-    this.audience = createResource(() => this.#count());
+    this.audience = createResource(() => this.#fetchAudience());
     const { text, time } = this.draft;
     this.message = new MessageFields(unit.code, { text, time, onChange: (changes) => this.#change(changes) });
     this.form = new Form({
@@ -89,7 +89,7 @@ class Composer {
     });
   }
 
-  #count() {
+  #fetchAudience() {
     return post("/mail/audience", { body: { unit: this.unit.code, ...this.draft.selection } });
   }
 
@@ -133,7 +133,7 @@ class Composer {
           ${roleField(fields, selection, (holders) => this.#select(holders))}
         </div>
         <div class="audience" aria-live="polite">${renderResource(this.audience, (audience) => renderSummary(audience, selection))}
-          ${choice === CUSTOM ? describeLeftOut(this.draft.leftOut) : nothing}
+          ${choice === CUSTOM ? renderLeftOut(this.draft.leftOut) : nothing}
           ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
       </div>
       ${fields.input("subject", t("mailings.subject"), {
@@ -157,7 +157,7 @@ class Composer {
         const sent = await post("/mail/mailings/test", { body: { ...content, files: this.message.files } });
         return { successMessage: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
       },
-      (error) => this.message.explain(error),
+      (error) => this.message.describeFileError(error),
     );
   }
 
@@ -166,17 +166,17 @@ class Composer {
    * @param {Selection} selection
    */
   async #confirmSending(selection) {
-    const audience = await this.#count();
+    const audience = await this.#fetchAudience();
     const count = audience.recipients;
     // Members without a working e-mail address can get a printed letter instead.
     const letters = describeLetters(audience, selection);
     if (!count && !letters) throw new ValidationError({ member_list: t("mailings.nobody") });
     const toProspects = selection.member_list === "prospects";
     const params = { subject: this.#content().subject, unit: this.unit.name };
-    const about = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", params);
+    const explanation = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", params);
     return confirm({
       title: t(toProspects ? "mailings.send_ask_prospects" : "mailings.send_ask", { count }),
-      message: `${about} ${letters} ${this.message.summary()}`,
+      message: `${explanation} ${letters} ${this.message.summary()}`,
       confirmLabel: t("mailings.send_to", { count }),
       isDestructive: false,
     });
@@ -213,7 +213,7 @@ async function chooseUnit({ session }) {
 export default function compose(context) {
   const { form, audience } = new Composer(context);
   const back = { label: t("mailings.title"), href: buildUrl("/mailings") };
-  const local = html`<p class="ds-alert" data-color="info">${t("mailings.local")}</p>`;
+  const localMailboxAlert = html`<p class="ds-alert" data-color="info">${t("mailings.local")}</p>`;
   const menuItems = [button(t("mailings.other_unit"), () => chooseUnit(context))];
   // Whether this installation keeps its mail in a local mailbox. It is remembered while the audience is being reloaded.
   let isLocal = false;
@@ -221,7 +221,7 @@ export default function compose(context) {
     isLocal = audience.value?.local_mailbox ?? isLocal;
     return page(
       { title: t("mailings.new"), back, menuItems },
-      html`${isLocal ? local : nothing}${card({}, form.render())}`,
+      html`${isLocal ? localMailboxAlert : nothing}${card({}, form.render())}`,
     );
   };
 }

@@ -1,6 +1,16 @@
-/** A mailing on paper, for the members without a working e-mail address. Each sheet fits a window envelope. */
+/**
+ * The screen on which an officer prints a mailing as letters, for the members who have no working e-mail address. Each
+ * letter is one sheet, which fits a window envelope. Members at the same postal address share a letter.
+ *
+ * The letters show postal addresses, so fetching them counts as an export: it is logged, and reported to the unit's chair.
+ * The screen therefore starts with an explanation and a button, and never fetches them by itself.
+ *
+ * The letters are in the organisation's first language, whatever language the officer uses. So their phrases come from
+ * `storedText`, which is always in that language, and not from `t`.
+ */
 
 /** @import { Content, Screen } from "../../types.js" */
+/** @import { ApiError } from "../../api/requests.js" */
 /** @import { Mailing } from "./results.js" */
 import { get } from "../../api/client.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
@@ -30,13 +40,76 @@ const SIDES = [
 
 /** @typedef {Membership["Letter"]} Letter */
 /**
- * All that is printed. `text` is the officer's own, and `contact` is the unit's e-mail address. Only an invitation has
- * `details`, its time and place. It `is_formal` if it is the notice of a decision meeting.
- * @typedef {Membership["LettersResponse"] & {text: Node | null, contact: string | null}} Printout
+ * What the export gives.
+ * @typedef {object} Printout
+ * @property {Letter[]} letters
+ * @property {string[]} namesWithoutPostalAddress The members who cannot get a letter either.
+ * @property {Node | null} text The officer's own text, which is optional in an invitation.
+ * @property {string} details An invitation's time and place. It is empty for any other mailing.
+ * @property {boolean} isFormal Whether the invitation is the formal notice of a meeting that takes decisions.
+ * @property {string | null} contactEmail The sending unit's e-mail address.
  */
 
-/** The country in an address is in the programme's first language, because the sender's postal service reads it. */
-const [POSTAL_LANGUAGE] = programme.languages;
+const [LETTER_LANGUAGE] = programme.languages;
+
+/**
+ * @param {Mailing} mailing
+ * @returns {Promise<Printout>}
+ */
+async function fetchPrintout(mailing) {
+  const text = mailing.text ? await formattedText(mailing.text) : null;
+  const contact = await fetchContactAddress(mailing.unit);
+  // The server logs the export with this purpose.
+  const purpose = storedText("purpose.letters");
+  const exported = await get("/membership/letters/{message_id}", { path: { message_id: mailing.id }, purpose });
+  return {
+    letters: exported.letters,
+    namesWithoutPostalAddress: exported.without_address,
+    text,
+    details: exported.details,
+    isFormal: exported.is_formal,
+    contactEmail: contact.email,
+  };
+}
+
+/**
+ * The mailing itself has been found by now, so "not_found" means that it invites to something that is over or cancelled.
+ * @param {ApiError} error
+ */
+const describeExportError = ({ code }) => (code === "not_found" ? t("invite.over") : undefined);
+
+/**
+ * Replaces a shared letter with one for each of its names, for members who are only neighbours.
+ * @param {Printout} printout
+ * @param {Letter} sharedLetter
+ */
+function splitLetter(printout, sharedLetter) {
+  const separateLetters = sharedLetter.names.map((name) => ({ ...sharedLetter, names: [name] }));
+  printout.letters = printout.letters.flatMap((letter) => (letter === sharedLetter ? separateLetters : [letter]));
+  rerender();
+}
+
+/**
+ * @param {Printout} printout
+ * @param {Letter} letter
+ */
+function renderSplitButton(printout, letter) {
+  if (letter.names.length < 2) return nothing;
+  const split = () => splitLetter(printout, letter);
+  return html`<div class="buttons">${button(t("letters.split"), split, { ariaContext: letter.names.join(", ") })}</div>`;
+}
+
+/**
+ * An invitation without a text of the officer's own opens with a standard sentence.
+ * @param {Printout} printout
+ */
+function renderStandardOpening({ details, text, isFormal }) {
+  if (!details || text) return nothing;
+  return html`<p>${storedText(isFormal ? "letter.summons" : "letter.invitation")}</p>`;
+}
+
+/** @param {Mailing} mailing */
+const formatFileNames = (mailing) => mailing.files.map((file) => file.name).join(", ");
 
 /**
  * @param {Mailing} mailing
@@ -44,30 +117,54 @@ const [POSTAL_LANGUAGE] = programme.languages;
  * @param {Letter} letter
  */
 function renderSheet(mailing, printout, letter) {
-  const { names } = letter;
-  // Members at the same postal address share a letter. This replaces it with one letter for each.
-  const split = () => {
-    printout.letters = printout.letters.flatMap((otherLetter) =>
-      otherLetter === letter ? names.map((name) => ({ ...letter, names: [name] })) : [otherLetter],
-    );
-    rerender();
-  };
-  const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
+  const { contactEmail, details } = printout;
+  const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[LETTER_LANGUAGE]);
   const sender = html`${organisation.name ?? t("shell.party")}<br>${mailing.unit_name}`;
-  const files = mailing.files.map((file) => file.name).join(", ");
+  const envelopeLines = [...letter.names, ...addressLines(letter, LETTER_LANGUAGE)];
+  const titlePrefix = printout.isFormal ? `${storedText("letter.notice")}: ` : nothing;
+  // A DOM node can be in only one place, so each sheet needs a copy.
+  const ownText = printout.text?.cloneNode(true) ?? nothing;
+  const files = formatFileNames(mailing);
   return html`<article class="sheet">
     <header>
-      <p class="sender"><b>${sender}</b><br>${printout.contact ? html`${printout.contact}<br>` : nothing}${day}</p>
-      <address>${[...names, ...addressLines(letter, POSTAL_LANGUAGE)].map((line) => html`<div>${line}</div>`)}</address>
+      <p class="sender"><b>${sender}</b><br>${contactEmail ? html`${contactEmail}<br>` : nothing}${day}</p>
+      <address>${envelopeLines.map((line) => html`<div>${line}</div>`)}</address>
     </header>
-    ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { ariaContext: names.join(", ") })}</div>` : nothing}
-    <h2>${printout.is_formal ? `${storedText("letter.notice")}: ` : nothing}${mailingTitle(mailing)}</h2>
-    ${printout.details && !printout.text ? html`<p>${storedText(printout.is_formal ? "letter.summons" : "letter.invitation")}</p>` : nothing}
-    ${printout.text?.cloneNode(true) ?? nothing}
-    ${printout.details ? html`<p class="details">${printout.details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
+    ${renderSplitButton(printout, letter)}
+    <h2>${titlePrefix}${mailingTitle(mailing)}</h2>
+    ${renderStandardOpening(printout)}
+    ${ownText}
+    ${details ? html`<p class="details">${details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
     ${files ? html`<p>${storedText("letter.enclosed")}: ${files}</p>` : nothing}
     <p><small>${storedText("letter.privacy")}: ${location.host}${publicPaths.privacy}</small></p>
   </article>`;
+}
+
+/**
+ * How many of the mailing's recipients had no working e-mail address when it was sent.
+ * @param {Mailing} mailing
+ */
+const countWithoutEmail = (mailing) => mailing.without_address;
+
+/**
+ * Says how many the export has left out, because they no longer belong to the unit or, for a fee reminder, have paid.
+ * The server does not count them, so they are the remainder: if 10 had no e-mail address, and the export has letters for
+ * 7 and names 2 without a postal address, then 1 was left out.
+ * @param {Mailing} mailing
+ * @param {Printout} printout
+ */
+function renderLeftOut(mailing, { letters, namesWithoutPostalAddress }) {
+  const addresseeCount = letters.flatMap((letter) => letter.names).length;
+  const count = countWithoutEmail(mailing) - addresseeCount - namesWithoutPostalAddress.length;
+  if (count <= 0) return nothing;
+  return html`<p>${t(mailing.kind === "fee_reminder" ? "fee_reminder.gone" : "letters.gone", { count })}</p>`;
+}
+
+/** @param {string[]} names */
+function renderNoPostalAddressAlert(names) {
+  if (!names.length) return nothing;
+  return html`<div class="ds-alert" data-color="warning">
+    <p>${t("letters.no_address")}</p><ul>${names.map((name) => html`<li>${name}</li>`)}</ul></div>`;
 }
 
 /**
@@ -75,21 +172,16 @@ function renderSheet(mailing, printout, letter) {
  * @param {Printout} printout
  * @param {Content} sideField
  */
-function renderSummary(mailing, { letters, without_address: withoutPostalAddress }, sideField) {
-  // If 10 recipients had no e-mail address, of whom 7 get a letter and 2 have no postal address, 1 is gone from the unit.
-  const withoutEmailCount = mailing.without_address;
-  const addresseeCount = letters.flatMap((letter) => letter.names).length;
-  const gone = withoutEmailCount - addresseeCount - withoutPostalAddress.length;
-  const files = mailing.files.map((file) => file.name).join(", ");
-  const missing = html`<div class="ds-alert" data-color="warning">
-    <p>${t("letters.no_address")}</p><ul>${withoutPostalAddress.map((name) => html`<li>${name}</li>`)}</ul></div>`;
+function renderSummary(mailing, printout, sideField) {
+  const letterCount = printout.letters.length;
+  const files = formatFileNames(mailing);
   return card(
-    { title: t("letters.count", { count: letters.length }) },
+    { title: t("letters.count", { count: letterCount }) },
     html`<div class="stack">
-      ${letters.length ? html`<p>${t("letters.how")}</p>${sideField}` : nothing}
+      ${letterCount ? html`<p>${t("letters.how")}</p>${sideField}` : nothing}
       ${files ? html`<p>${t("letters.enclose", { files })}</p>` : nothing}
-      ${gone > 0 ? html`<p>${t(mailing.kind === "fee_reminder" ? "fee_reminder.gone" : "letters.gone", { count: gone })}</p>` : nothing}
-      ${withoutPostalAddress.length ? missing : nothing}
+      ${renderLeftOut(mailing, printout)}
+      ${renderNoPostalAddressAlert(printout.namesWithoutPostalAddress)}
     </div>`,
   );
 }
@@ -97,15 +189,16 @@ function renderSummary(mailing, { letters, without_address: withoutPostalAddress
 /** @type {Screen} */
 export default function lettersPage({ path }) {
   const message_id = path.id?.toLowerCase() ?? "";
-  const mailing = createResource(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
+  const fetchMailing = () => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName);
+  const mailingResource = createResource(fetchMailing);
   /**
    * Undefined until the user has exported the letters.
    * @type {Printout | undefined}
    */
-  let printout;
+  let currentPrintout;
   let side = "right";
   const fields = new Fields();
-  const sideField = () =>
+  const renderSideField = () =>
     fields.choices("side", t("letters.window"), SIDES, {
       value: side,
       onChange(value) {
@@ -114,43 +207,39 @@ export default function lettersPage({ path }) {
       },
     });
 
-  /**
-   * Each export is reported to a chair, so only the button starts one, and never a reload.
-   * @param {Mailing} message
-   */
-  const exportLetters = ({ text, unit }) =>
-    runMutation(
-      async () => {
-        const formatted = text ? await formattedText(text) : null;
-        const { email: contact } = await fetchContactAddress(unit);
-        const purpose = storedText("purpose.letters");
-        printout = {
-          ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })),
-          text: formatted,
-          contact,
-        };
-      },
-      ({ code }) => (code === "not_found" ? t("invite.over") : undefined),
-    );
-
-  /** @type {(message: Mailing) => Content} */
-  const renderContent = (message) => {
-    const loaded = printout;
-    if (loaded)
-      return html`${renderSummary(message, loaded, sideField())}
-        <div class="sheets window-${side}">${loaded.letters.map((letter) => renderSheet(message, loaded, letter))}</div>`;
+  /** @param {Mailing} mailing */
+  function renderExportCard(mailing) {
+    async function exportLetters() {
+      currentPrintout = await fetchPrintout(mailing);
+    }
+    const onClick = () => runMutation(exportLetters, describeExportError);
     return card(
       {},
       html`<div class="stack">
-        <p>${t("letters.about", { count: message.without_address })}</p><p>${t("letters.is_export")}</p>
-        <div class="buttons">${button(t("letters.make"), () => exportLetters(message), { variant: "primary" })}</div>
+        <p>${t("letters.about", { count: countWithoutEmail(mailing) })}</p><p>${t("letters.is_export")}</p>
+        <div class="buttons">${button(t("letters.make"), onClick, { variant: "primary" })}</div>
       </div>`,
     );
-  };
+  }
+
+  /**
+   * @param {Mailing} mailing
+   * @param {Printout} printout
+   */
+  function renderPrintout(mailing, printout) {
+    const sheets = printout.letters.map((letter) => renderSheet(mailing, printout, letter));
+    return html`${renderSummary(mailing, printout, renderSideField())}
+        <div class="sheets window-${side}">${sheets}</div>`;
+  }
+
   return () => {
-    const label = mailing.value ? mailingTitle(mailing.value) : t("mailings.title");
-    const back = { label, href: buildUrl(`/mailings/${message_id}`) };
-    const actions = printout?.letters.length ? button(t("letters.print"), () => print(), { variant: "primary" }) : null;
-    return page({ title: t("letters.title"), back, actions }, renderResource(mailing, renderContent));
+    const backLabel = mailingResource.value ? mailingTitle(mailingResource.value) : t("mailings.title");
+    const back = { label: backLabel, href: buildUrl(`/mailings/${message_id}`) };
+    const hasLetters = Boolean(currentPrintout?.letters.length);
+    const actions = hasLetters ? button(t("letters.print"), () => print(), { variant: "primary" }) : null;
+    const content = renderResource(mailingResource, (mailing) =>
+      currentPrintout ? renderPrintout(mailing, currentPrintout) : renderExportCard(mailing),
+    );
+    return page({ title: t("letters.title"), back, actions }, content);
   };
 }

@@ -1,5 +1,15 @@
-/** One mailing or invitation, and what became of each of its messages. */
+/**
+ * The screen on which an officer follows one mailing or invitation: its text, and what became of each recipient's e-mail.
+ * They can cancel it while it is scheduled, and stop it while it is being sent. A chair can also take it down, which
+ * deletes its text and files.
+ *
+ * Each recipient has a delivery. `mailing.deliveries` counts them in groups by state and reason, such as
+ * `{ state: "suppressed", reason: "no_address", count: 3 }`. A suppressed delivery was deliberately not sent, and an
+ * unknown one may or may not have been. Recipients whose delivery is neither sent nor waiting are called missed, and
+ * have a card of their own.
+ */
 
+/** @import { Resource } from "../../ui/resource.js" */
 /** @import { Screen } from "../../types.js" */
 /** @import { Mailing, State } from "./results.js" */
 import { get, post } from "../../api/client.js";
@@ -13,39 +23,48 @@ import { confirmAndMutate } from "../../ui/mutation.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { MissedCard } from "./missed.js";
-import { pauseNotice } from "./pause.js";
+import { watchSendingPause } from "./pause.js";
 import {
-  countOf,
+  countInState,
   describeReason,
   isScheduled,
   isSending,
   mailingTitle,
-  refreshWhile,
+  pollWhile,
   renderMailingStatus,
   renderTally,
-  startOf,
+  startTimeOf,
   withUnitName,
 } from "./results.js";
 import { t } from "./texts/index.js";
 
-/** @type {State[]} */
+/**
+ * In the order in which they are shown.
+ * @type {State[]}
+ */
 const STATES = ["sent", "waiting", "suppressed", "bounced", "failed", "unknown"];
 
+/**
+ * Stops a mailing, whether or not it has started, and returns it.
+ * @param {Mailing} mailing
+ */
+const postStop = ({ id }) => post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
+
 /** @param {Mailing} mailing */
-function stop({ id }) {
+function stopSending(mailing) {
   const question = {
     title: t("mailings.stop_ask"),
     message: t("mailings.stop_about"),
     confirmLabel: t("mailings.stop"),
   };
   return confirmAndMutate(question, async () => {
-    await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
+    await postStop(mailing);
     return { successMessage: t("mailings.stop_done") };
   });
 }
 
 /** @param {Mailing} mailing */
-function cancel({ id }) {
+function cancelScheduled(mailing) {
   const question = {
     title: t("mailings.cancel_ask"),
     message: t("mailings.cancel_about"),
@@ -53,92 +72,132 @@ function cancel({ id }) {
     cancelLabel: t("action.keep"),
   };
   return confirmAndMutate(question, async () => {
-    const { deliveries } = await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
-    return { successMessage: t(deliveries.length ? "mailings.cancel_late" : "mailings.cancel_done") };
+    const { deliveries } = await postStop(mailing);
+    // Deliveries are created when sending starts, which may have happened while the question was on the screen.
+    const hadStarted = deliveries.length > 0;
+    return { successMessage: t(hadStarted ? "mailings.cancel_late" : "mailings.cancel_done") };
   });
 }
 
 /** @param {Mailing} mailing */
-const renderSchedule = (
-  mailing,
-) => html`<p>${t("mailings.scheduled_about", { when: formatInstant(startOf(mailing)) })}</p>
-  <div>${button(t("mailings.cancel"), () => cancel(mailing), { isDestructive: true })}</div>`;
+function renderSchedule(mailing) {
+  const when = formatInstant(startTimeOf(mailing));
+  return html`<p>${t("mailings.scheduled_about", { when })}</p>
+  <div>${button(t("mailings.cancel"), () => cancelScheduled(mailing), { isDestructive: true })}</div>`;
+}
 
 /**
- * The formatted text is cached, because the page is redrawn often.
- * @type {ReturnType<typeof createResource<HTMLDivElement>> | undefined}
+ * The mailing's text, as the server formats it. It is requested at the first render and then kept, since a page shows
+ * only one mailing, whose text cannot be edited.
+ * @type {Resource<HTMLDivElement> | undefined}
  */
-let formatted;
+let textResource;
 
 /** @param {string} text */
 function renderTextPanel(text) {
-  formatted ??= createResource(() => formattedText(text));
-  return renderResource(formatted, (node) => html`<div class="text-panel">${node}</div>`);
+  textResource ??= createResource(() => formattedText(text));
+  return renderResource(textResource, (node) => html`<div class="text-panel">${node}</div>`);
 }
 
 /**
+ * Says what a state means, and how many deliveries are in it for each reason.
  * @param {Mailing} mailing
  * @param {State} state
  */
-function explainState(mailing, state) {
-  const reasons = mailing.deliveries.filter((deliveryGroup) => deliveryGroup.state === state && deliveryGroup.reason);
-  const lines = reasons.map(
+function renderStateExplanation(mailing, state) {
+  const groups = mailing.deliveries.filter((group) => group.state === state && group.reason);
+  const reasonLines = groups.map(
     ({ reason, count }) => html`<p>${describeReason(reason, mailing)}: ${formatNumber(count)}</p>`,
   );
-  const isLocal = reasons.some(({ reason }) => reason === "local_mailbox");
-  return html`${isLocal ? nothing : html`<p>${t(`mailings.about.${state}`)}</p>`}${lines}`;
+  // An installation without a mail server, such as the demo, keeps its mail in a local mailbox. That counts as sent,
+  // but the usual explanation, that the mail server has accepted it, would be false.
+  const isInLocalMailbox = groups.some(({ reason }) => reason === "local_mailbox");
+  const meaning = isInLocalMailbox ? nothing : html`<p>${t(`mailings.about.${state}`)}</p>`;
+  return html`${meaning}${reasonLines}`;
+}
+
+/**
+ * Renders the number of deliveries in each state. Only "sent" is shown even if it is zero.
+ * @param {Mailing} mailing
+ */
+function renderResults(mailing) {
+  const entries = [];
+  for (const state of STATES) {
+    const count = countInState(mailing, state);
+    if (!count && state !== "sent") continue;
+    const explanation = count ? renderStateExplanation(mailing, state) : null;
+    entries.push({ count, label: t(`mailings.state.${state}`), explanation });
+  }
+  const liveNote = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
+  return html`${liveNote}${renderTally(entries)}`;
 }
 
 /** @param {Mailing} mailing */
-function renderCards(mailing) {
+function renderMessage(mailing) {
+  // These fields say how the recipients were selected. `member_list` is null if they were picked one by one.
   const { member_list, role, interest, competence } = mailing;
-  const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
-    count: countOf(mailing, state),
-    label: t(`mailings.state.${state}`),
-    about: countOf(mailing, state) ? explainState(mailing, state) : null,
-  }));
+  const recipients = member_list && describeSelection({ member_list, role, interest, competence });
   const details = descriptionList([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
-    [t("mailings.list"), member_list && describeSelection({ member_list, role, interest, competence })],
-    [t("mailings.when"), formatInstant(startOf(mailing))],
+    [t("mailings.list"), recipients],
+    [t("mailings.when"), formatInstant(startTimeOf(mailing))],
     [t("mailings.files"), mailing.files.map(describeFile).join(", ")],
   ]);
-  const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
+  return html`${details}${mailing.text ? renderTextPanel(mailing.text) : nothing}`;
+}
+
+/** @param {Mailing} mailing */
+function renderResultsAndMessage(mailing) {
+  const results = isScheduled(mailing) ? renderSchedule(mailing) : renderResults(mailing);
   return html`<div class="columns">
-    ${card({ title: t("mailings.result") }, isScheduled(mailing) ? renderSchedule(mailing) : html`${live}${renderTally(entries)}`)}
-    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? renderTextPanel(mailing.text) : nothing}`)}
+    ${card({ title: t("mailings.result") }, results)}
+    ${card({ title: t("mailings.message") }, renderMessage(mailing))}
   </div>`;
+}
+
+/** @param {Mailing} mailing */
+function renderTakedown({ id }) {
+  const takeDown = () => post("/mail/messages/{message_id}/take-down", { path: { message_id: id } });
+  // The empty list means that a mailing has no parts that can be taken down separately.
+  return renderTakedownButton(t("takedown.mailing"), [], takeDown);
 }
 
 /** @type {Screen} */
 export default function mailingPage({ path }) {
-  const fetchMailing = () =>
-    get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName);
-  const mailing = createResource(fetchMailing);
-  const missed = new MissedCard(fetchMailing);
-  const refetch = async () => {
-    await mailing.refetch();
-    if (mailing.value?.is_finished) await missed.list.refetch();
-  };
-  refreshWhile({ refetch }, () => mailing.value && isSending(mailing.value));
-  const drawPause = pauseNotice(() => mailing.value && countOf(mailing.value, "waiting"));
+  const message_id = path.id?.toLowerCase() ?? "";
+  const fetchMailing = () => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName);
+  const mailingResource = createResource(fetchMailing);
+  // The card loads independently, and needs the mailing to know whether it has anybody to list.
+  const missedCard = new MissedCard(fetchMailing);
+
+  async function refetchProgress() {
+    await mailingResource.refetch();
+    // The server logs each name that is read, so the missed recipients are refetched only once, at the end.
+    if (mailingResource.value?.is_finished) await missedCard.list.refetch();
+  }
+  pollWhile({ refetch: refetchProgress }, () => mailingResource.value && isSending(mailingResource.value));
+
+  // All sending pauses while the mail server is down or the quota is used up. That matters here only if mail is waiting.
+  const hasWaitingMail = () => mailingResource.value && countInState(mailingResource.value, "waiting") > 0;
+  const renderPause = watchSendingPause(hasWaitingMail);
+
   const heading = {
     tabTitle: t("mailings.title"),
     back: { label: t("mailings.title"), href: buildUrl("/mailings") },
   };
   return () => {
-    const { value } = mailing;
-    if (!value) return page({ ...heading, title: t("mailings.title") }, renderResource(mailing, renderCards));
-    const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
-    const takedown = renderTakedownButton(t("takedown.mailing"), [], () =>
-      post("/mail/messages/{message_id}/take-down", { path: { message_id: value.id } }),
-    );
-    const pause = drawPause();
-    const resultCards = renderResource(mailing, renderCards);
-    const missedCard = isRemoved(value.subject) ? nothing : missed.render(value);
-    const content = html`${pause?.notice}${resultCards}${missedCard}`;
-    const subtitle = pause?.tag ?? renderMailingStatus(value);
-    return page({ ...heading, title: mailingTitle(value), subtitle, actions, menuItems: [takedown] }, content);
+    const mailing = mailingResource.value;
+    const mainCards = renderResource(mailingResource, renderResultsAndMessage);
+    if (!mailing) return page({ ...heading, title: t("mailings.title") }, mainCards);
+    const actions =
+      isSending(mailing) && button(t("mailings.stop"), () => stopSending(mailing), { isDestructive: true });
+    const menuItems = [renderTakedown(mailing)];
+    const pause = renderPause(); // A status tag and a notice, or null if there is no pause.
+    const subtitle = pause?.tag ?? renderMailingStatus(mailing);
+    // A takedown replaces the subject with a marker. Nothing is then left to send to the missed recipients.
+    const isTakenDown = isRemoved(mailing.subject);
+    const content = html`${pause?.notice}${mainCards}${isTakenDown ? nothing : missedCard.render(mailing)}`;
+    return page({ ...heading, title: mailingTitle(mailing), subtitle, actions, menuItems }, content);
   };
 }

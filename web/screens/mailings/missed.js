@@ -1,4 +1,11 @@
-/** The members who did not get a mailing, and the ways to reach them still. */
+/**
+ * The card "Not reached" on a mailing's screen. It lists the missed recipients, whose e-mail was not sent or came back,
+ * and lets the officer send it again or print letters. The recipients are members, or else prospects: people who have
+ * shown interest in joining.
+ *
+ * A recipient in the state "unknown" is listed too, although their e-mail may have arrived. It is never sent again, so
+ * that nobody gets it twice.
+ */
 
 /** @import { Column } from "../../ui/table.js" */
 /** @import { Mailing } from "./results.js" */
@@ -12,12 +19,15 @@ import { joinShortPages } from "../../ui/pages.js";
 import { createPagedResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { buildUrl } from "../../ui/url.js";
-import { countMissed, countOf, describeReason } from "./results.js";
+import { countInState, countMissed, describeReason } from "./results.js";
 import { t } from "./texts/index.js";
 
 const PAGE_ROWS = 100;
 
-/** @typedef {Mail["MissedMember"] & {name: string | undefined, path: string}} Missed */
+/**
+ * `name` is undefined if the officer may not read it, because the person belongs to another unit. `path` is their page.
+ * @typedef {Mail["MissedMember"] & {name: string | undefined, path: string}} Missed
+ */
 
 /** @type {Column<Missed>[]} */
 const COLUMNS = [
@@ -33,37 +43,43 @@ const COLUMNS = [
 ];
 
 /**
- * The recipients of a consultation or a panel survey are secret, so they are not listed.
+ * A consultation (a secret ballot) and a panel survey ask questions, and it is secret who was asked.
  * @param {Mailing} mailing
  */
-const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
+const hasSecretRecipients = (mailing) => ["consultation", "panel"].includes(mailing.kind);
 
 /**
+ * Fetches a page of the missed recipients. The mail service has only their ids, so the names come from the register.
  * @param {Mailing} mailing
  * @param {string | undefined} cursor
  */
-async function fetchMissed({ id: message_id, member_list }, cursor) {
-  // The server drops those who have left the audience from each page.
-  const readPage = joinShortPages(PAGE_ROWS, (pageCursor) =>
+async function fetchMissed(mailing, cursor) {
+  // The server drops those who have since moved or left from each page, so a page can be short although more follow.
+  const fetchFullPage = joinShortPages(PAGE_ROWS, (pageCursor) =>
     get("/mail/messages/{message_id}/missed", {
-      path: { message_id },
+      path: { message_id: mailing.id },
       query: { limit: PAGE_ROWS, cursor: pageCursor },
     }),
   );
-  const { items, next } = await readPage(cursor);
-  const kind = member_list === "prospects" ? "prospects" : "members";
-  const body = { [kind]: items.map(({ id }) => id) };
+  const { items: recipients, next } = await fetchFullPage(cursor);
+  const collection = mailing.member_list === "prospects" ? "prospects" : "members";
+  const body = { [collection]: recipients.map(({ id }) => id) };
+  // The server logs each name that is read, with this purpose.
   const people = await post("/membership/names/search", { body, purpose: storedText("purpose.missed") });
-  const names = new Map(people.items.map(({ id, name }) => [id, name]));
-  const members = items.map((recipient) => ({
+  const namesById = new Map(people.items.map(({ id, name }) => [id, name]));
+  const rows = recipients.map((recipient) => ({
     ...recipient,
-    name: names.get(recipient.id),
-    path: `/${kind}/${recipient.id}`,
+    name: namesById.get(recipient.id),
+    path: `/${collection}/${recipient.id}`,
   }));
-  return { items: members.sort((a, b) => compareTexts(a.name ?? "", b.name ?? "")), next };
+  rows.sort((a, b) => compareTexts(a.name ?? "", b.name ?? ""));
+  return { items: rows, next };
 }
 
-/** @param {Mailing} mailing */
+/**
+ * Asks, and then sends the mailing again to those of the missed recipients who can be reached now.
+ * @param {Mailing} mailing
+ */
 async function resend({ id, kind }) {
   const warning = kind === "consultation" ? ` ${t("mailings.resend_consultation")}` : "";
   const question = {
@@ -72,27 +88,53 @@ async function resend({ id, kind }) {
     confirmLabel: t("mailings.resend"),
     isDestructive: false,
   };
-  let isUnsent = false;
+  let reachedNobody = false;
   await confirmAndMutate(question, async () => {
     const path = { message_id: id };
     const { recipients: count } = await post("/mail/messages/{message_id}/resend", { path, body: {} });
-    isUnsent = !count;
+    reachedNobody = !count;
     return count ? { successMessage: t("mailings.resend_done", { count }) } : undefined;
   });
-  if (isUnsent) showErrorToast(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
+  // This must come afterwards, since a change that ends without a message clears the toast.
+  if (reachedNobody) showErrorToast(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
 }
 
-/** The access log records each name that is read, so this list is not polled while the mailing is being sent. */
+/** @param {Mailing} mailing */
+function renderActions(mailing) {
+  const resendableCount = countMissed(mailing) - countInState(mailing, "unknown");
+  // These members have no working e-mail address, and can get a letter instead.
+  const letterCount = mailing.without_address;
+  const lettersUrl = buildUrl(`/mailings/${mailing.id}/letters`);
+  return html`
+      ${resendableCount > 0 ? button(t("mailings.resend"), () => resend(mailing)) : nothing}
+      ${letterCount ? button(t("letters.open"), lettersUrl, { variant: "primary" }) : nothing}`;
+}
+
+/**
+ * Explains why the complete list has fewer rows than the mailing has missed recipients, if it has. Once the mailing is
+ * finished, the others have moved or left. Before that, the list is simply behind, because it is not polled.
+ * @param {Mailing} mailing
+ * @param {number} rowCount
+ */
+function renderUnlistedNote(mailing, rowCount) {
+  const count = countMissed(mailing) - rowCount;
+  if (count <= 0) return nothing;
+  const note = mailing.is_finished ? t("mailings.missed.others", { count }) : t("mailings.missed.so_far");
+  return html`<p class="soft">${note}</p>`;
+}
+
+/** Create the card once for a screen, and call `render` each time that the screen is rendered. */
 export class MissedCard {
-  /** @param {() => Promise<Mailing>} readMailing */
-  constructor(readMailing) {
+  /** @param {() => Promise<Mailing>} fetchMailing */
+  constructor(fetchMailing) {
     this.list = createPagedResource(async (cursor) => {
-      const mailing = await readMailing();
-      return hasNames(mailing) && countMissed(mailing) ? fetchMissed(mailing, cursor) : { items: [], next: null };
+      const mailing = await fetchMailing();
+      if (hasSecretRecipients(mailing) || !countMissed(mailing)) return { items: [], next: null };
+      return fetchMissed(mailing, cursor);
     });
     this.table = new Table({
       label: t("mailings.missed"),
-      key: (member) => member.id,
+      key: (recipient) => recipient.id,
       columns: COLUMNS,
       empty: html``,
     });
@@ -100,18 +142,17 @@ export class MissedCard {
 
   /** @param {Mailing} mailing */
   render(mailing) {
-    const count = countMissed(mailing);
-    if (!count) return nothing;
-    const letters = button(t("letters.open"), buildUrl(`/mailings/${mailing.id}/letters`), { variant: "primary" });
-    const actions = html`
-      ${count > countOf(mailing, "unknown") ? button(t("mailings.resend"), () => resend(mailing)) : nothing}
-      ${mailing.without_address ? letters : nothing}`;
-    const list = renderResource(this.list, ({ items, loadMore }) => {
-      const unlisted = loadMore ? 0 : count - items.length;
-      const note = mailing.is_finished ? t("mailings.missed.others", { count: unlisted }) : t("mailings.missed.so_far");
-      return html`${unlisted > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.render(items, { loadMore })}`;
+    if (!countMissed(mailing)) return nothing;
+    const content = hasSecretRecipients(mailing) ? emptyState(t("mailings.missed.secret")) : this.#renderList(mailing);
+    return card({ title: t("mailings.missed"), actions: renderActions(mailing) }, content);
+  }
+
+  /** @param {Mailing} mailing */
+  #renderList(mailing) {
+    return renderResource(this.list, ({ items, loadMore }) => {
+      const isComplete = !loadMore;
+      const note = isComplete ? renderUnlistedNote(mailing, items.length) : nothing;
+      return html`${note}${this.table.render(items, { loadMore })}`;
     });
-    const content = hasNames(mailing) ? list : emptyState(t("mailings.missed.secret"));
-    return card({ title: t("mailings.missed"), actions }, content);
   }
 }

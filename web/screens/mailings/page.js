@@ -11,12 +11,12 @@ import { createPagedResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { buildUrl } from "../../ui/url.js";
 import {
-  countOf,
+  countInState,
   isSending,
   mailingTitle,
-  refreshWhile,
+  pollWhile,
   renderMailingStatus,
-  startOf,
+  startTimeOf,
   withUnitName,
 } from "./results.js";
 import { t } from "./texts/index.js";
@@ -27,16 +27,16 @@ import { t } from "./texts/index.js";
  */
 function renderNameCell(mailing, unit) {
   const kind = mailing.subject && mailing.kind !== "mailing" && t(`mail.kind.${mailing.kind}`);
-  const about = [kind, mailing.unit !== unit && mailing.unit_name].filter(Boolean).join(" · ");
+  const details = [kind, mailing.unit !== unit && mailing.unit_name].filter(Boolean).join(" · ");
   return html`<a href=${buildUrl(`/mailings/${mailing.id}`)}>${mailingTitle(mailing)}</a>
-    ${about ? html`<small class="detail">${about}</small>` : nothing}`;
+    ${details ? html`<small class="detail">${details}</small>` : nothing}`;
 }
 
 /** @type {(unit: string) => Column<Mailing>[]} */
 const columnsFor = (unit) => [
   { label: t("mailings.subject"), cell: (mailing) => renderNameCell(mailing, unit) },
-  { label: t("mailings.when"), cell: (mailing) => formatInstant(startOf(mailing)) },
-  { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countOf(mailing, "sent")), isNumber: true },
+  { label: t("mailings.when"), cell: (mailing) => formatInstant(startTimeOf(mailing)) },
+  { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countInState(mailing, "sent")), isNumber: true },
   { label: t("mailings.status"), cell: renderMailingStatus },
 ];
 
@@ -46,7 +46,7 @@ export default function mailings({ unit }) {
     const { items, next } = await get("/mail/messages", { query: { unit: unit.code, limit: 50, cursor } });
     return { items: await Promise.all(items.map(withUnitName)), next };
   });
-  refreshWhile(list, () => list.value?.items.some(isSending));
+  pollWhile(list, () => list.value?.items.some(isSending));
   const table = new Table({
     label: t("mailings.title"),
     key: (mailing) => mailing.id,

@@ -5,16 +5,16 @@ import { formatInstant } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
 import { tag } from "../../ui/layout.js";
 import { createResource } from "../../ui/resource.js";
-import { refreshWhile } from "./results.js";
+import { pollWhile } from "./results.js";
 import { t } from "./texts/index.js";
 
 /**
  * Follows the state of sending. Returns a function that renders a tag and a notice during a pause.
  * @param {() => unknown} isWaiting
  */
-export function pauseNotice(isWaiting) {
+export function watchSendingPause(isWaiting) {
   const transport = createResource(() => get("/mail/transport", {}));
-  refreshWhile(transport, isWaiting);
+  pollWhile(transport, isWaiting);
   return () => {
     const pause = transport.value?.pause;
     if (!pause || !isWaiting()) return null;

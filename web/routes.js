@@ -20,7 +20,7 @@ import { programme, publicPaths } from "./texts/programme.js";
 
 const ABOVE_BRANCHES = ["party", "district"];
 /** The levels that have goals. */
-const MEASURED = [...ABOVE_BRANCHES, "branch", "association"];
+const LEVELS_WITH_GOALS = [...ABOVE_BRANCHES, "branch", "association"];
 
 /** Whether the programme obliges the party to offer its members any course. */
 const OWES_COURSES = Object.keys(programme.obligations).some((kind) => kind in programme.course_kinds);
@@ -59,7 +59,7 @@ const GOALS = {
       help: "officers/goals#see-how-you-are-doing",
       scope: "metrics:read",
       tab: "goals.title",
-      levels: MEASURED,
+      levels: LEVELS_WITH_GOALS,
       screen: () => import("./screens/goals/page.js"),
     },
     {
@@ -614,7 +614,7 @@ export const NAV_SECTIONS = [
 ];
 
 /** @type {Route[]} */
-const OUTSIDE_PLACES = [
+const ROUTES_OUTSIDE_SECTIONS = [
   {
     path: "/guides",
     isAbsent: !programme.guides.length,
@@ -734,6 +734,6 @@ const OUTSIDE_PLACES = [
   },
 ];
 
-export const ROUTES = [...NAV_SECTIONS.flatMap((place) => place.routes), ...OUTSIDE_PLACES].filter(
+export const ROUTES = [...NAV_SECTIONS.flatMap((section) => section.routes), ...ROUTES_OUTSIDE_SECTIONS].filter(
   (route) => !route.isAbsent,
 );

@@ -5,12 +5,12 @@
  *     const area = await get("/campaign/areas/{area_id}", { path: { area_id: id } });
  *
  * A request is sent as the person who has signed in, unless the option `token` gives another access token, or is null
- * for an anonymous request.
+ * for an anonymous request. The option `purpose` says why personal data is read, for the access log.
  */
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
-import { toStored as undoDemoTranslation } from "./demo.js";
-import { hasErrorCode, parseJsonBody, readAll, request, unreachable } from "./requests.js";
+import { restoreDemoTexts } from "./demo.js";
+import { hasErrorCode, parseJsonBody, readAll, request, throwUnavailable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
@@ -21,7 +21,7 @@ let confirmIdentity = async () => false;
  * Sets the dialog that asks for the passkey again. It returns whether the user confirmed.
  * @param {() => Promise<boolean>} ask
  */
-export function setConfirmation(ask) {
+export function setIdentityPrompt(ask) {
   confirmIdentity = ask;
 }
 
@@ -31,7 +31,7 @@ export function setConfirmation(ask) {
  * @param {AnyOptions} options
  */
 async function buildApiUrl(template, options) {
-  const { path = {}, query = {} } = await undoDemoTranslation({ path: options.path, query: options.query });
+  const { path = {}, query = {} } = await restoreDemoTexts({ path: options.path, query: options.query });
   const values = new Map(Object.entries(path));
   const url = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(values.get(name)));
   const pairs = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
@@ -80,7 +80,7 @@ const shareableReads = new Map();
 const unansweredReads = new Set();
 
 /** Resolves when the reads that are on their way now have been answered, or have failed. */
-export const whenAnswered = () => Promise.allSettled(unansweredReads);
+export const whenReadsAnswered = () => Promise.allSettled(unansweredReads);
 
 /**
  * Joins an identical read that has just left, or else starts one. Several cards of a screen often need the same data.
@@ -88,7 +88,7 @@ export const whenAnswered = () => Promise.allSettled(unansweredReads);
  * @param {AnyOptions} options
  */
 function startOrJoinRead(url, options) {
-  const key = JSON.stringify({ address: url, purpose: options.purpose, token: options.token });
+  const key = JSON.stringify({ url, purpose: options.purpose, token: options.token });
   const shared = shareableReads.get(key);
   if (shared) return shared;
   const stopSharing = () => {
@@ -149,7 +149,7 @@ export async function getAll(template, options) {
  * @param {Options<"get", P>} options
  */
 export async function getBlob(template, options) {
-  return (await fetchResponse("GET", await buildApiUrl(template, options), options)).blob().catch(unreachable);
+  return (await fetchResponse("GET", await buildApiUrl(template, options), options)).blob().catch(throwUnavailable);
 }
 
 /**
@@ -161,7 +161,7 @@ export async function getBlob(template, options) {
  */
 export async function download(template, options, fileName) {
   const response = await fetchResponse("GET", await buildApiUrl(template, options), options);
-  saveFile(await response.blob().catch(unreachable), fileName);
+  saveFile(await response.blob().catch(throwUnavailable), fileName);
 }
 
 /**

@@ -39,14 +39,14 @@ function mapTexts(value, replace) {
 }
 
 /** @type {<T>(response: T) => Promise<T>} */
-export async function toEnglish(response) {
+export async function translateDemoTexts(response) {
   const texts = IS_TRANSLATED && (await getDictionary())?.english;
   if (!texts) return response;
   return mapTexts(response, (text) => texts.get(text) ?? text);
 }
 
 /** @type {<T>(values: T) => Promise<T>} */
-export async function toStored(values) {
+export async function restoreDemoTexts(values) {
   const texts = IS_TRANSLATED && (await getDictionary())?.stored;
   if (!texts) return values;
   return mapTexts(values, (text) => texts.get(text) ?? text);

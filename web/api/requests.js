@@ -1,29 +1,43 @@
 /**
- * Untyped requests to the services. Screens use `client.js`, which builds on them, and a volunteer's phone `sendSigned`.
+ * The lowest layer of the API client: untyped JSON requests to the services, and the errors that they throw. Most
+ * screens use the typed `client.js`, which builds on it. The volunteer's page must stay small, so it uses this module
+ * directly, and therefore the access token of a volunteer's phone is kept here too.
  *
- * The server stores the programme's built-in texts, such as a template's title, in the programme's first language.
- * `readJson` translates them for the user, and `request` translates them back, so that saving a form leaves them as
- * they were. `toEnglish` and `toStored` do the same for the demo's invented data.
+ * The programme is the organisation's configuration: its languages, roles and so on. It also has built-in texts, such as
+ * the titles of the standard activity templates, which the services store in the programme's first language. This module
+ * translates them in every response, and back in every request, so that saving a form leaves them as they were.
+ * `demo.js` does the same for the demo's invented data.
  */
 
 /** @import { ErrorCode } from "./types.js" */
 import { fillNames, language } from "../texts/language.js";
 import { programme } from "../texts/programme.js";
-import { toEnglish, toStored } from "./demo.js";
+import { restoreDemoTexts, translateDemoTexts } from "./demo.js";
 
 const TIMEOUT_MS = 15_000;
 /** A large body gets the time that a slow uplink needs. */
 const UPLOAD_BYTES_PER_MS = 50;
 const PAGE_SIZE = 500;
+const STORED_LANGUAGE = programme.languages[0];
+
+/**
+ * The body of a service's refusal, a "problem document" (RFC 9457).
+ * @typedef {object} Problem
+ * @property {ErrorCode} type The cause, such as "not_found".
+ * @property {number} status
+ * @property {string} [title]
+ * @property {string} [detail]
+ * @property {Record<string, string[]>} [errors] English messages, by the name of the invalid field.
+ */
 
 /**
  * A service refused the request at `path`, for the cause that `code` names. The status is left out, because it does not
- * tell the cause. `errors` has the problem's English messages by field, and `more` its other members.
+ * tell the cause. `more` has whatever else this kind of problem document contains.
  */
 export class ApiError extends Error {
   /**
    * @param {string} path
-   * @param {{type: ErrorCode, status: number, title?: string, detail?: string, errors?: Record<string, string[]>}} problem
+   * @param {Problem} problem
    * @param {string | null} requestId
    */
   constructor(path, { type, status: _, title, detail, errors = {}, ...more }, requestId) {
@@ -64,7 +78,7 @@ function abortAfter(ms) {
  * @param {Record<string, string>} [headers]
  */
 export async function request(path, body, headers = {}, method = body ? "POST" : "GET") {
-  const json = body ? JSON.stringify(await toStored(body), restoreBuiltIn) : null;
+  const json = body ? JSON.stringify(await restoreDemoTexts(body), restoreField) : null;
   return fetchOrFail(path, json, headers, { method });
 }
 
@@ -75,80 +89,107 @@ export async function request(path, body, headers = {}, method = body ? "POST" :
  * @param {RequestInit} options
  */
 async function fetchOrFail(path, json, headers, options) {
+  const uploadMs = Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS);
   const response = await fetch(path, {
     ...options,
     headers: { "Content-Type": "application/json", ...headers },
     body: json,
-    signal: abortAfter(TIMEOUT_MS + Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS)),
+    signal: abortAfter(TIMEOUT_MS + uploadMs),
     redirect: "error",
-  }).catch(unreachable);
+  }).catch(throwUnavailable);
   if (response.ok) return response;
-  const problem = await response.json().catch(unreachable);
-  const isBusy = response.status >= 500 || response.status === 429;
+  const problem = await response.json().catch(throwUnavailable);
+  const isRateLimited = response.status === 429;
   // Without a problem document, the response is from something else, such as a Wi-Fi's sign-in page.
-  if (isBusy || problem?.status !== response.status) {
-    throw new ServiceUnavailableError(Number(response.headers.get("Retry-After")), response.status === 429);
+  const isProblemDocument = problem?.status === response.status;
+  if (response.status >= 500 || isRateLimited || !isProblemDocument) {
+    const waitSeconds = Number(response.headers.get("Retry-After"));
+    throw new ServiceUnavailableError(waitSeconds, isRateLimited);
   }
   throw new ApiError(path, problem, response.headers.get("X-Request-Id"));
 }
 
 /** @returns {never} */
-export function unreachable() {
+export function throwUnavailable() {
   throw new ServiceUnavailableError();
 }
 
-/** A programme may name its top unit just "the party". Unlike a proper name, that is translated. */
-const GENERIC_NAME = fillNames("{Party.the}", programme.languages[0]);
-
+/** The fields that can hold a built-in text. */
 const BUILT_IN_FIELD = /^(title|description|purpose)$/;
 
 /**
  * Translates a built-in text. Any other text, such as one that somebody has edited, stays as it is.
- * In a built-in text, `{year}` stands for "2026", or for "2026, Skåne" in the title of a district's annual plan.
+ *
+ * `programme.built_in` lists each text as templates by language, such as `{ sv: "Plan {year}", en: "Plan for {year}" }`.
+ * The placeholder stands for a year, which may be followed by a unit's name. So that template translates both
+ * "Plan 2026" and "Plan 2026, Skåne".
  * @param {string} text
- * @param {string} from
- * @param {string} to
+ * @param {string} fromLanguage
+ * @param {string} toLanguage
  */
-function translateBuiltIn(text, from, to) {
+function translateBuiltIn(text, fromLanguage, toLanguage) {
   const yearAndUnit = text.match(/\d{4}(, .+$)?/)?.[0] ?? "";
-  const fill = (/** @type {string | undefined} */ template) => template?.replace("{year}", yearAndUnit);
-  const translations = programme.built_in?.find((byLanguage) => fill(byLanguage[from]) === text);
-  return fill(translations?.[to]) ?? text;
+  /** @param {string | undefined} template */
+  const fillYear = (template) => template?.replace("{year}", yearAndUnit);
+  const matchingTemplates = programme.built_in?.find((templates) => fillYear(templates[fromLanguage]) === text);
+  return fillYear(matchingTemplates?.[toLanguage]) ?? text;
 }
 
 /**
- * The replacer for `JSON.stringify`, which undoes `translateField`.
- * @type {(key: string, value: unknown) => unknown}
+ * Returns the words "The party", or whatever the programme calls its highest level, in a language.
+ * The organisation is a tree of units, and its root unit may have these words as its name. Unlike a proper name such
+ * as "Skåne", that name is translated.
+ * @param {string} nameLanguage
  */
-const restoreBuiltIn = (key, value) =>
-  typeof value === "string" && BUILT_IN_FIELD.test(key)
-    ? translateBuiltIn(value, language, programme.languages[0])
-    : value;
+const genericRootName = (nameLanguage) => fillNames("{Party.the}", nameLanguage);
+
+const STORED_ROOT_NAME = genericRootName(STORED_LANGUAGE);
 
 /**
- * The reviver for `JSON.parse`, which translates built-in texts and the top unit's generic name.
+ * Whether a field of a response can hold the root unit's name. That is so for any `unit_name` or `parent_name`, but a
+ * plain `name` could be a person's. It counts only beside the root's code, as in `{ code: "SE", name: … }` or
+ * `{ unit: "SE", name: … }`.
+ * @param {Record<string, unknown>} object
+ * @param {string} key
+ */
+function canHoldRootName(object, key) {
+  if (key === "name") return object.code === programme.root || object.unit === programme.root;
+  return /(unit|parent)_name$/.test(key);
+}
+
+/**
+ * The reviver for `JSON.parse`, which translates built-in texts and the root unit's generic name.
  * @this {Record<string, unknown>} The object that has the field.
  * @param {string} key
  * @param {unknown} value
  */
 function translateField(key, value) {
   if (!value || typeof value !== "string") return value;
-  if (BUILT_IN_FIELD.test(key)) return translateBuiltIn(value, programme.languages[0], language);
-  if (value !== GENERIC_NAME) return value;
-  const describesRoot = [this.code, this.unit].includes(programme.root);
-  const isUnitName = key === "name" ? describesRoot : /(unit|parent)_name$/.test(key);
-  return isUnitName ? fillNames("{Party.the}") : value;
+  if (BUILT_IN_FIELD.test(key)) return translateBuiltIn(value, STORED_LANGUAGE, language);
+  if (value === STORED_ROOT_NAME && canHoldRootName(this, key)) return genericRootName(language);
+  return value;
+}
+
+/**
+ * The replacer for `JSON.stringify`, which translates built-in texts back.
+ * @param {string} key
+ * @param {unknown} value
+ */
+function restoreField(key, value) {
+  if (typeof value !== "string" || !BUILT_IN_FIELD.test(key)) return value;
+  return translateBuiltIn(value, language, STORED_LANGUAGE);
 }
 
 /**
  * Parses a JSON response, and translates its built-in texts unless they are already in the user's language.
  * @param {Response} response
+ * @returns {Promise<any>}
  */
-export const parseJsonBody = (response) =>
-  response
-    .text()
-    .then((text) => JSON.parse(text, language === programme.languages[0] ? undefined : translateField))
-    .then(toEnglish, unreachable);
+export function parseJsonBody(response) {
+  const reviver = language === STORED_LANGUAGE ? undefined : translateField;
+  const parsed = response.text().then((text) => JSON.parse(text, reviver));
+  return parsed.then(translateDemoTexts, throwUnavailable);
+}
 
 /**
  * As `request`, but returns the parsed body.
@@ -157,15 +198,17 @@ export const parseJsonBody = (response) =>
 export const send = async (...parts) => parseJsonBody(await request(...parts));
 
 /**
- * Returns a list with the `items` of all its pages.
+ * Fetches every page of a list, and returns the first page with the `items` of all of them.
+ * A page's `next` is the cursor of the following page, if there is one.
  * @param {string} path
- * @param {(path: string) => Promise<any>} read
+ * @param {(url: string) => Promise<any>} fetchPage
  */
-export async function readAll(path, read = send) {
-  const first = `${path}${path.includes("?") ? "&" : "?"}limit=${PAGE_SIZE}`;
-  const list = await read(first);
+export async function readAll(path, fetchPage = send) {
+  const separator = path.includes("?") ? "&" : "?";
+  const firstUrl = `${path}${separator}limit=${PAGE_SIZE}`;
+  const list = await fetchPage(firstUrl);
   while (list.next) {
-    const page = await read(`${first}&cursor=${encodeURIComponent(list.next)}`);
+    const page = await fetchPage(`${firstUrl}&cursor=${encodeURIComponent(list.next)}`);
     list.items.push(...page.items);
     list.next = page.next;
   }
@@ -180,7 +223,12 @@ export async function readAll(path, read = send) {
 export const hasErrorCode = (error, ...codes) => error instanceof ApiError && codes.includes(error.code);
 
 /**
- * Whether the error means that this device has no session, or has lost its access.
+ * Whether the access service, which issues the tokens, refused to issue one. The code says why:
+ *
+ * - "unauthorized": this device has no session.
+ * - "access_ended": its access has been withdrawn.
+ *
+ * The same code from another path proves less, since that request's token may merely have expired.
  * @param {unknown} error
  * @param {"unauthorized" | "access_ended"} code
  */
@@ -190,7 +238,10 @@ export const isAboutSession = (error, code) =>
 /** A phone's token is valid for ten minutes. */
 const RENEW_AFTER_MS = 8 * 60_000;
 
-/** The access token of a phone that has joined a canvass. A person's token is in `token.js`. */
+/**
+ * The access token of a volunteer's phone. A volunteer who knocks on doors does not sign in, but opens a link that gives
+ * the phone a session. The token of a person who has signed in is in `token.js`.
+ */
 const phone = { token: "", renewAt: 0 };
 
 export const isTokenDue = () => Date.now() >= phone.renewAt;
@@ -211,7 +262,7 @@ export function renewToken() {
 
 async function fetchToken() {
   const session = await send("/access/token", {});
-  // Access always sends a token, so something else has answered.
+  // The access service always sends a token, so a response without one is from something else.
   if (!session.token) throw new ServiceUnavailableError();
   phone.token = session.token;
   phone.renewAt = Date.now() + RENEW_AFTER_MS;
@@ -235,21 +286,23 @@ export async function sendSigned(onSession, ...[path, body, headers, method]) {
 }
 
 /**
- * Posts from a page that may be closing. The request starts at once, with the token that the phone has, and outlives the page.
+ * Posts from a page that may be closing. The request outlives the page, but must start at once. So nothing is awaited
+ * first: the phone's token is not renewed, and the body is not translated.
  * @param {string} path
  * @param {unknown} body
  */
 export async function sendSignedAtOnce(path, body) {
   if (!phone.token) throw new ServiceUnavailableError();
   const headers = { Authorization: `Bearer ${phone.token}` };
-  return parseJsonBody(await fetchOrFail(path, JSON.stringify(body), headers, { method: "POST", keepalive: true }));
+  const response = await fetchOrFail(path, JSON.stringify(body), headers, { method: "POST", keepalive: true });
+  return parseJsonBody(response);
 }
 
-/** Returns a random UUID. Pages without TLS lack `crypto.randomUUID`. */
+/** Returns a random UUID, as the id of something that a request creates. Pages without TLS lack `crypto.randomUUID`. */
 export function newId() {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
-  bytes[6] = ((bytes[6] ?? 0) & 15) | 64;
-  bytes[8] = ((bytes[8] ?? 0) & 63) | 128;
+  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40; // Version 4.
+  bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80; // The standard variant.
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }

@@ -1,8 +1,18 @@
 /**
- * Who uses the page: a person who has signed in, or a share-link user, whose token is in the URL.
+ * The session: who uses this page, and with which permissions (scopes). The user is one of these:
  *
- * A person can have roles in several units, but a token is for the roles in one. `openSession` chooses that unit and
- * pins its grant. From then on this module watches the session, and leaves the page when the session ends.
+ * - An officer, who has signed in and has an open role. A role is open if the way in which its holder signed in grants
+ *   its permissions. For example, a passkey can open roles, but a mailed code leaves them all locked.
+ * - An ordinary member, who has signed in but has no open role.
+ * - A share-link user, who has not signed in. They have followed a link whose token lets them read a unit's goals.
+ *
+ * A role is held in a unit, such as a branch or the district above it. A person can have roles in several units, but acts
+ * in one at a time. The access service issues a grant for that unit: a short-lived token, and a list of all the person's
+ * roles. `renewGrant(unit)` fetches a grant, whose token the page's requests use from then on.
+ *
+ * Every link loads a new page, which starts with `openSession` or `continueSession`. Both pin a grant, which makes it the
+ * one that the page is rendered for (`pinned`). If a later renewal has other permissions, `token.js` reloads the page.
+ * This module then watches the session, and leaves the page when it ends, so that no personal data stays on the screen.
  */
 
 import { programme } from "../texts/programme.js";
@@ -20,40 +30,49 @@ import {
   sessionTimes,
   useShareLinkToken,
 } from "./token.js";
+import { forgetUnsaved, hasUnsaved } from "./unsaved.js";
 import { forgetPerson, signOutChannel } from "./visitor.js";
 
 export { IS_DEMO } from "./demo.js";
 
-import { forgetUnsaved, hasUnsaved } from "./unsaved.js";
-
+/** The code of the unit that contains all others. */
 export const PARTY = programme.root;
 
 const WATCH_INTERVAL_MS = 10_000;
 /** A user who has touched the page this recently is probably still at the screen. */
-const AT_WORK_MS = 5 * 60_000;
+const RECENTLY_ACTIVE_MS = 5 * 60_000;
+
+/** The storage key for the code of the unit in which the person acts. */
+const ACTING_UNIT_KEY = "role";
 
 /**
- * The unit of a member without an open role.
+ * The unit in the session of an ordinary member.
  * @type {Unit}
  */
 const NO_UNIT = { code: "", name: "", kind: "branch" };
 
 /**
- * Whether the session has an open role, unlike an ordinary member's.
+ * Whether the session acts in a unit. A share-link user's does too, so it counts as an officer's.
  * @param {Session} session
  */
 export const isOfficer = (session) => session.unit.code !== NO_UNIT.code;
 
 /**
- * `method` is how the person signed in, which a share-link user has not.
+ * `method` is how the person signed in, so only a share-link user has none.
  * @param {Session} session
  */
 export const isShareLinkUser = (session) => session.method === null;
 
+/**
+ * Whether the error shows that nobody is signed in on this browser, because a grant was refused.
+ * @param {unknown} error
+ */
+const isSignedOut = (error) => isAboutSession(error, "unauthorized");
+
 /** @param {string} code */
 export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
 
-/** Moves the token of `samtal goals --link` out of the URL, so that it is not copied with it. */
+/** Moves a share link's token from the URL to the tab's storage, so that it is not copied with the URL. */
 function storeLinkToken() {
   const token = new URLSearchParams(location.hash.slice(1)).get("token");
   if (token === null) return;
@@ -80,41 +99,53 @@ async function shareLinkSession() {
     };
   } catch (error) {
     const isMalformed = error instanceof SyntaxError || error instanceof DOMException;
-    if (!isMalformed && !(error instanceof ApiError)) throw error;
+    const isRefused = error instanceof ApiError;
+    if (!isMalformed && !isRefused) throw error;
     sessionStorage.removeItem("token");
     return null;
   }
 }
 
-/** @type {(grant: Grant) => Session} */
-function sessionOf({ token, member_id: subject, method, roles, unit: code }) {
-  const held = roles.find((role) => role.unit === code);
-  const unit = held ? { code: held.unit, name: held.unit_name, kind: held.unit_kind } : NO_UNIT;
-  return { unit, scopes: claimsOf(token).scope.split(" "), subject, roles, method };
+/**
+ * @param {Grant} grant
+ * @returns {Session}
+ */
+function sessionOf(grant) {
+  const role = grant.roles.find((heldRole) => heldRole.unit === grant.unit);
+  const unit = role ? { code: role.unit, name: role.unit_name, kind: role.unit_kind } : NO_UNIT;
+  const scopes = claimsOf(grant.token).scope.split(" ");
+  return { unit, scopes, subject: grant.member_id, roles: grant.roles, method: grant.method };
 }
 
 /**
- * The units in which the person has an open role.
+ * Returns the codes of the units in which the person can act.
  * @param {Pick<Session, "roles">} session
  */
-export const openUnits = ({ roles }) => [...new Set(roles.filter((role) => role.is_open).map((role) => role.unit))];
+export function unitsWithOpenRole({ roles }) {
+  const openRoles = roles.filter((role) => role.is_open);
+  return [...new Set(openRoles.map((role) => role.unit))];
+}
 
 /**
- * Whether the person acts in a role on the unit's own board.
- * @param {string} unit
+ * Whether the person acts in this very unit, and has a role there that gives a seat on its governing board.
+ * @param {string} unitCode
  */
-export const actsOnBoard = (unit) =>
-  pinned?.unit === unit && pinned.roles.some((role) => role.unit === unit && programme.roles[role.role]?.board);
+export function actsOnBoard(unitCode) {
+  if (pinned?.unit !== unitCode) return false;
+  const rolesInUnit = pinned.roles.filter((role) => role.unit === unitCode);
+  return rolesInUnit.some(({ role }) => programme.roles[role]?.board);
+}
 
 /** @param {string} memberId */
 export const isSelf = (memberId) => pinned?.member_id === memberId;
 
 /**
  * Remembers in which unit the person has chosen to act: for this tab, and as the default for new tabs.
- * @param {string} unit
+ * @param {string} unitCode
  */
-export function rememberRole(unit) {
-  for (const storage of [sessionStorage, localStorage]) storage.setItem("role", unit);
+export function rememberActingUnit(unitCode) {
+  sessionStorage.setItem(ACTING_UNIT_KEY, unitCode);
+  localStorage.setItem(ACTING_UNIT_KEY, unitCode);
 }
 
 /**
@@ -123,14 +154,12 @@ export function rememberRole(unit) {
  * to Skåne, because that unit contains Lund, and her role there opens the screen.
  * @param {Grant} lastUsed The grant for the unit in which the person acted last.
  * @param {OfficerRoute} route
- * @param {string | null} code The unit that the URL names.
+ * @param {string | null} urlUnitCode The unit that the URL names, if any.
  */
-async function chooseGrant(lastUsed, route, code) {
-  const roleUnits = openUnits(lastUsed);
-  if (roleUnits.length < 2) return lastUsed;
-  // If the URL names another unit, only the roles in it or above it are candidates. Otherwise all roles are.
-  const named = code && code !== lastUsed.unit ? await getUnit(code).catch(() => null) : null;
-  const candidates = named ? [named.code, ...named.ancestors].filter((unit) => roleUnits.includes(unit)) : roleUnits;
+async function chooseGrant(lastUsed, route, urlUnitCode) {
+  const ownUnits = unitsWithOpenRole(lastUsed);
+  if (ownUnits.length < 2) return lastUsed;
+  const candidates = await findCandidateUnits(ownUnits, lastUsed, urlUnitCode);
   const isLastUsedCandidate = candidates.some((unit) => unit === lastUsed.unit);
   if (isLastUsedCandidate && canOpen(sessionOf(lastUsed), route)) return lastUsed;
   for (const otherUnit of candidates.filter((unit) => unit !== lastUsed.unit)) {
@@ -142,55 +171,76 @@ async function chooseGrant(lastUsed, route, code) {
 }
 
 /**
- * Returns the session for a screen and the unit in its URL, or null if there is none.
- * The person's own session comes first, since anybody can send a link with a token.
+ * Returns the units that `chooseGrant` may choose among. Normally that is all of the person's own. But if the URL names
+ * another unit than the last used, it is only those that contain the named unit, the nearest first.
+ * @param {string[]} ownUnits
+ * @param {Grant} lastUsed
+ * @param {string | null} urlUnitCode
+ */
+async function findCandidateUnits(ownUnits, lastUsed, urlUnitCode) {
+  if (!urlUnitCode || urlUnitCode === lastUsed.unit) return ownUnits;
+  const urlUnit = await getUnit(urlUnitCode).catch(() => null);
+  if (!urlUnit) return ownUnits;
+  const containingUnits = [urlUnit.code, ...urlUnit.ancestors];
+  return containingUnits.filter((unit) => ownUnits.includes(unit));
+}
+
+/**
+ * Returns the session for a screen, or null if the user must sign in.
+ * The person's own session comes before a share link's, since anybody can send them such a link.
  * @param {OfficerRoute} route
- * @param {string | null} code
+ * @param {string | null} urlUnitCode The unit that the URL names, if any.
  * @returns {Promise<Session | null>}
  */
-export async function openSession(route, code) {
+export async function openSession(route, urlUnitCode) {
   storeLinkToken();
   let grant;
   try {
-    const lastUsed = await renewGrant(sessionStorage.getItem("role") ?? localStorage.getItem("role"));
-    grant = await chooseGrant(lastUsed, route, code);
+    const lastUnitCode = sessionStorage.getItem(ACTING_UNIT_KEY) ?? localStorage.getItem(ACTING_UNIT_KEY);
+    const lastUsed = await renewGrant(lastUnitCode);
+    grant = await chooseGrant(lastUsed, route, urlUnitCode);
   } catch (error) {
-    if (isAboutSession(error, "unauthorized")) return shareLinkSession();
+    if (isSignedOut(error)) return shareLinkSession();
     throw error;
   }
   pinGrant(grant);
-  sessionStorage.setItem("role", grant.unit ?? "");
+  sessionStorage.setItem(ACTING_UNIT_KEY, grant.unit ?? "");
   return sessionOf(grant);
 }
 
 /**
- * Returns the previous page's session at once, so that a screen can request its data. Nothing may be rendered before
- * `confirmed` resolves. If the session has ended or changed, it never does, and the page starts again.
+ * A faster `openSession`, for when the user has clicked in the menu, and the previous page has left its grant for this one.
+ * The session is returned at once, so that the screen can request its data with the old token while `continueGrant`
+ * fetches a new grant. Nothing may be rendered before `verified` resolves, which it does if the new grant gives the same
+ * session. Otherwise the page reloads.
  * @param {Grant} previous
  */
 export function continueSession(previous) {
   pinGrant(previous);
   const session = sessionOf(previous);
-  async function confirm() {
+  async function verify() {
     const current = await continueGrant(previous).then(sessionOf, () => null);
     if (JSON.stringify(current) === JSON.stringify(session)) return;
     location.reload();
-    await new Promise(() => {});
+    await new Promise(() => {}); // Never resolves.
   }
-  return { session, confirmed: confirm() };
+  return { session, verified: verify() };
 }
 
 /**
- * Whether the session names each of the route's scopes. Unlike in `hasScope`, a broader scope is not enough.
+ * Whether the session may open a screen. It must have each scope that the route lists, by that exact name: `INCLUDED_IN`
+ * does not apply to routes. For a route that `isPartyWide`, it must also act in the highest unit.
  * @param {Session} session
  * @param {OfficerRoute} route
  */
-export const canOpen = (session, route) =>
-  route.scope.split(" ").every((scope) => session.scopes.includes(scope)) &&
-  (!route.isPartyWide || session.unit.code === PARTY);
+export function canOpen(session, route) {
+  if (route.isPartyWide && session.unit.code !== PARTY) return false;
+  const neededScopes = route.scope.split(" ");
+  return neededScopes.every((scope) => session.scopes.includes(scope));
+}
 
 /**
- * For a narrow scope, the broader ones that include it. A token names only the broader one.
+ * For a narrow scope, the broader ones that the services accept in its place.
  * @type {Record<string, string[]>}
  */
 const INCLUDED_IN = {
@@ -202,7 +252,7 @@ const INCLUDED_IN = {
 };
 
 /**
- * Whether `scopes` has the scope, or a broader one that the services accept in its place.
+ * Whether `scopes` has the scope, or a broader one that includes it.
  * @param {string[]} scopes
  * @param {string} scope
  */
@@ -215,10 +265,11 @@ export const hasScope = (scopes, scope) => scopes.some((held) => held === scope 
 export const holdsScope = (scope) => pinned !== null && hasScope(sessionOf(pinned).scopes, scope);
 
 /** Opens the page for signing in, which leads back here. */
-export function goToStart() {
+export function goToSignIn() {
   const here = location.pathname + location.search;
-  forgetUnsaved();
-  location.replace(`/start${here === "/" ? "" : `?next=${encodeURIComponent(here)}`}${location.hash}`);
+  const query = here === "/" ? "" : `?next=${encodeURIComponent(here)}`;
+  forgetUnsaved(); // Otherwise the browser would offer to stay on a page with unsaved input.
+  location.replace(`/start${query}${location.hash}`);
 }
 
 /**
@@ -226,16 +277,20 @@ export function goToStart() {
  * open form on a private device, or with its user still there: they can sign in again in another tab, and then save it.
  */
 export function leaveEndedSession() {
-  const isAttended = pinned?.is_own_device || Date.now() - sessionTimes.activeAt < AT_WORK_MS;
+  const wasRecentlyActive = Date.now() - sessionTimes.activeAt < RECENTLY_ACTIVE_MS;
+  const isSafeToStay = pinned?.is_own_device || wasRecentlyActive;
   const hasOpenForm = hasUnsaved(document) || document.querySelector("dialog form");
-  if (!(isAttended && hasOpenForm)) goToStart();
+  if (hasOpenForm && isSafeToStay) return;
+  goToSignIn();
 }
 
 /** Renews the token even if the screen asks for nothing, so that names leave the screen when the session ends. */
 async function watchSession() {
   if (!pinned) return;
   await getToken().catch((error) => {
-    if (isAboutSession(error, "unauthorized") || Date.now() > sessionTimes.endsAt) leaveEndedSession();
+    // If the access service is down, only the clock can tell that the session has ended.
+    const hasExpired = Date.now() > sessionTimes.endsAt;
+    if (isSignedOut(error) || hasExpired) leaveEndedSession();
   });
 }
 
@@ -250,7 +305,10 @@ signOutChannel?.addEventListener("message", () => {
   location.replace("/start");
 });
 
-/** Forgets a session that is already revoked, in all tabs, even if access is down. The caller then leaves the page. */
+/**
+ * Forgets, in all tabs, a session that the server has already revoked. Unlike `signOut`, it therefore goes on even if the
+ * request fails. The caller then leaves the page.
+ */
 export async function forgetSession() {
   await send("/access/sign-out", {}).catch(() => {});
   forgetPerson();

@@ -1,5 +1,5 @@
 /**
- * The access token with which this page signs its requests. It is valid for 45 seconds, so that permissions end soon
+ * The access token that this page sends with its requests. It is valid for 45 seconds, so that permissions end soon
  * after their role does, and `getToken` renews it when it is 30 seconds old. A page gets its first token in one of
  * three ways:
  *
@@ -81,11 +81,11 @@ async function fetchGrant(unit) {
   return grant;
 }
 
-/** Returns the last grant that this page got from access, or null. */
+/** Returns the last grant that this page got from the access service, or null. */
 export const latestGrant = () => latest;
 
 /**
- * Signs requests with the previous page's token until a new grant has arrived, and returns the new grant.
+ * Uses the previous page's token until a new grant has arrived, and returns the new grant.
  * @param {Grant} previous
  */
 export async function continueGrant(previous) {
@@ -96,7 +96,7 @@ export async function continueGrant(previous) {
 }
 
 /**
- * Gets a grant for the person's roles in a unit, and signs all later requests with it.
+ * Gets a grant for the person's roles in a unit, and uses its token for all later requests.
  * Without an open role there, the server chooses the unit.
  * @param {string | null} unit
  */
@@ -123,7 +123,7 @@ export function getToken() {
 }
 
 /**
- * Signs requests with a share-link user's token, which is never renewed.
+ * Uses a share-link user's token, which is never renewed.
  * @param {string} value
  */
 export function useShareLinkToken(value) {

@@ -24,8 +24,8 @@ export function confirmIdentity() {
 
 async function ask() {
   const { method, is_own_device: isOwnDevice } = await renewGrant();
-  const view = method === "single_sign_on" ? renderSingleSignOnView : createPasskeyView(isOwnDevice);
-  if (!(await openDialog(t("confirmation.title"), view))) return false;
+  const renderContent = method === "single_sign_on" ? renderSingleSignOnView : createPasskeyView(isOwnDevice);
+  if (!(await openDialog(t("confirmation.title"), renderContent))) return false;
   await renewGrant();
   return true;
 }

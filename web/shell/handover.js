@@ -1,6 +1,7 @@
 /**
- * Passes what the app shell knows to the next page when somebody taps a menu or a tab. The next screen can then request its
- * data at once, instead of a round trip later. `main.js` renders nothing until access has confirmed the session.
+ * Passes what the app shell knows to the next page when somebody clicks in a menu or on a tab. The next screen can
+ * then request its data at once, instead of a round trip later. `main.js` renders nothing until the access service has
+ * verified the session.
  */
 
 /** @import { Grant } from "../api/token.js" */
@@ -14,9 +15,9 @@ const LIFETIME_MS = 10_000;
 
 /**
  * @typedef {object} Handover
- * @property {string} address The URL of the only page that may use it.
+ * @property {string} url The URL of the only page that may use it.
  * @property {Grant} grant
- * @property {Awaited<ReturnType<typeof getUnit>> | null} namedUnit The unit that the URL names, unless it is the session's own.
+ * @property {Awaited<ReturnType<typeof getUnit>> | null} urlUnit The unit that the URL names, unless it is the session's own.
  * @property {typeof organisation} organisation
  */
 
@@ -24,17 +25,17 @@ const LIFETIME_MS = 10_000;
 const stored = new Memory("sessionStorage", "handover", LIFETIME_MS);
 
 /**
- * From now on, a tap on a link in a menu or among the tabs stores a handover.
- * @param {Handover["namedUnit"]} namedUnit
+ * From now on, a click on a link in a menu or among the tabs stores a handover.
+ * @param {Handover["urlUnit"]} urlUnit
  */
-export function handOverOnTap(namedUnit) {
+export function handOverOnMenuClick(urlUnit) {
   addEventListener("click", ({ target }) => {
     const link = target instanceof Element && target.closest(".menu a, .shortcuts a, .tabs a");
     const grant = latestGrant();
     if (!(link instanceof HTMLAnchorElement && grant)) return;
     const code = new URL(link.href).searchParams.get("unit");
-    if (code && code !== namedUnit?.code) return;
-    stored.write({ address: link.href, grant, namedUnit: code ? namedUnit : null, organisation });
+    if (code && code !== urlUnit?.code) return;
+    stored.write({ url: link.href, grant, urlUnit: code ? urlUnit : null, organisation });
     // This page stays if the link opens in another tab, or if the user returns to an unsaved form.
     setTimeout(() => stored.write(null), LIFETIME_MS);
   });
@@ -44,5 +45,5 @@ export function handOverOnTap(namedUnit) {
 export function takeHandover() {
   const handover = stored.read();
   stored.write(null);
-  return handover?.address === location.href ? handover : null;
+  return handover?.url === location.href ? handover : null;
 }

@@ -1,4 +1,4 @@
-/** Dates, numbers and sorting in the user's language. Times are the programme's, whatever the browser's zone. */
+/** Dates, numbers and sorting in the user's language. Times are in the organisation's time zone, whatever the browser's. */
 
 import { locale } from "./language.js";
 import { programme } from "./programme.js";
@@ -13,19 +13,19 @@ const DAY_MS = 86_400_000;
  */
 
 /** @type {Map<string, Intl.DateTimeFormat>} */
-const formats = new Map();
+const dateFormats = new Map();
 
 /**
  * @param {When} when
  * @param {Intl.DateTimeFormatOptions} options
  */
-export function formatDate(when, options, region = locale) {
+export function formatDate(when, options, formatLocale = locale) {
   // A day is parsed as midnight in UTC, which is the day before in a zone west of it.
   if (typeof when === "string" && when.length === 10) options = { ...options, timeZone: "UTC" };
   // Creating a format takes far longer than using it, and a table has hundreds of dates.
-  const key = region + JSON.stringify(options);
-  const format = formats.get(key) ?? new Intl.DateTimeFormat(region, { timeZone, ...options });
-  formats.set(key, format);
+  const key = formatLocale + JSON.stringify(options);
+  const format = dateFormats.get(key) ?? new Intl.DateTimeFormat(formatLocale, { timeZone, ...options });
+  dateFormats.set(key, format);
   return format.format(new Date(when));
 }
 
@@ -148,15 +148,15 @@ export function compareTexts(first, second) {
  * A language's name, in the user's language.
  * @param {string} code
  */
-export const languageName = (code, reader = locale) =>
-  capitalise(new Intl.DisplayNames(reader, { type: "language" }).of(code) ?? code);
+export const languageName = (code, nameLocale = locale) =>
+  capitalise(new Intl.DisplayNames(nameLocale, { type: "language" }).of(code) ?? code);
 
 /**
  * `Tyskland` for `DE`.
  * @param {string} code
  */
-export const countryName = (code, reader = locale) =>
-  new Intl.DisplayNames(reader, { type: "region" }).of(code) ?? code;
+export const countryName = (code, nameLocale = locale) =>
+  new Intl.DisplayNames(nameLocale, { type: "region" }).of(code) ?? code;
 
 /** @param {string} text */
 export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);

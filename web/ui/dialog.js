@@ -1,9 +1,12 @@
 /**
- * Dialogs. An open dialog is a step in the history, so "Back" closes it and stays on the page.
+ * Modal dialogs, which can be stacked. Each open dialog adds an entry to the browser's history, so that "Back" closes the
+ * dialog and stays on the page.
  *
- * `history.state.dialogs` says how many dialogs should be open, and only the `popstate` listener removes one. A button
- * or Escape therefore closes a dialog indirectly: `close` marks it as closing and goes back one step, and the listener
- * then removes the topmost dialog, and goes back again until no marked dialog is left.
+ * The entry's `history.state.dialogs` says how many dialogs should be open, and only the `popstate` listener removes one.
+ * A button or Escape therefore closes a dialog indirectly: `requestClose` marks it as closing and goes back in the history.
+ * The listener then removes the topmost dialog, and goes back again until no marked dialog is left.
+ *
+ * If a dialog has unsaved input, `mayDiscard` asks the user first, who can choose to keep it open.
  */
 
 import { t } from "../texts/common/index.js";
@@ -13,8 +16,23 @@ import { mayDiscard } from "./leaving.js";
 /** @import { Content } from "../types.js" */
 import { rerender } from "./render.js";
 
-/** @typedef {{title: string, render: () => Content, isWide: boolean, onClosed: () => void, isClosing?: boolean}} Dialog */
-/** @typedef {{title: string, message: Content, confirmLabel: string, cancelLabel?: string, isDestructive?: boolean}} Question */
+/**
+ * @typedef {object} Dialog
+ * @property {string} title
+ * @property {() => Content} render
+ * @property {boolean} isWide
+ * @property {() => void} onClosed
+ * @property {boolean} [isClosing]
+ */
+
+/**
+ * @typedef {object} Question
+ * @property {string} title
+ * @property {Content} message
+ * @property {string} confirmLabel
+ * @property {string} [cancelLabel]
+ * @property {boolean} [isDestructive]
+ */
 
 /**
  * The open dialogs, the topmost last.
@@ -22,108 +40,137 @@ import { rerender } from "./render.js";
  */
 const stack = [];
 
-/** @param {number} index */
+/**
+ * Returns the element of the dialog at an index in `stack`. Only this module renders `<dialog>` elements.
+ * @param {number} index
+ */
 const elementAt = (index) => document.querySelectorAll("dialog")[index];
 
-// A reload closes the dialogs, but leaves their steps behind.
-if (history.state?.dialogs) history.go(-history.state.dialogs);
+/** How many dialogs should be open, according to the current history entry. */
+const countInHistory = () => history.state?.dialogs ?? 0;
+
+// A reload closes the dialogs, but leaves their history entries behind.
+if (countInHistory()) history.go(-countInHistory());
 
 /** Whether `history.back()` has been called, and its `popstate` has not come yet. */
 let isGoingBack = false;
 
 addEventListener("popstate", () => {
   isGoingBack = false;
-  // "Forward" leads to the step of a dialog that has closed.
-  if (history.state?.dialogs > stack.length) history.replaceState({ dialogs: stack.length }, "");
-  while (stack.length > (history.state?.dialogs ?? 0)) {
-    if (!mayClose(stack[stack.length - 1])) {
-      // The user keeps the dialog, but "Back" has already left its step, so add that again.
+  // "Forward" can lead to the entry of a dialog that has closed, and that dialog is not opened again.
+  if (countInHistory() > stack.length) history.replaceState({ dialogs: stack.length }, "");
+  while (stack.length > countInHistory()) {
+    if (!askToClose(stack.length - 1)) {
+      // The user keeps the dialog, but "Back" has already left its entry, so add that again.
       history.pushState({ dialogs: stack.length }, "");
       return;
     }
-    // Closing the element returns the focus to the button that opened it.
-    elementAt(stack.length - 1)?.close();
-    const dialog = stack.pop();
-    rerender();
-    dialog?.onClosed();
+    removeTopDialog();
   }
-  goBack();
+  goBackIfClosing();
 });
 
-/** Takes one step at a time, since a browser drops steps that are asked for at once. */
-function goBack() {
+function removeTopDialog() {
+  // Closing the element returns the focus to the button that opened it.
+  elementAt(stack.length - 1)?.close();
+  const dialog = stack.pop();
+  rerender();
+  dialog?.onClosed();
+}
+
+/** Goes back by one entry at a time, since a browser drops calls of `history.back()` that overlap. */
+function goBackIfClosing() {
   if (isGoingBack || !stack.some((dialog) => dialog.isClosing)) return;
   isGoingBack = true;
   history.back();
 }
 
 /**
- * Returns whether the dialog may close. If it has unsaved input, the user is asked.
- * @param {Dialog | undefined} dialog
+ * Returns whether the dialog at an index in `stack` may close. If it has unsaved input, the user is asked.
+ * @param {number} index
  */
-function mayClose(dialog) {
-  const index = dialog ? stack.indexOf(dialog) : -1;
+function askToClose(index) {
+  // A closing dialog takes all those above it along, without further questions.
   const itselfAndBelow = stack.slice(0, index + 1);
-  const isAlreadyDecided = itselfAndBelow.some(({ isClosing }) => isClosing);
-  return isAlreadyDecided || mayDiscard(elementAt(index));
+  if (itselfAndBelow.some((dialog) => dialog.isClosing)) return true;
+  return mayDiscard(elementAt(index));
 }
 
 /**
- * Closes a dialog, and those above it. Returns false if the user chose to keep its input.
+ * Starts to close a dialog, and those above it. Returns false if the user chose to keep its input.
  * @param {Dialog} dialog
  */
-function close(dialog) {
-  if (!mayClose(dialog)) return false;
+function requestClose(dialog) {
+  const index = stack.indexOf(dialog);
+  const isAlreadyClosed = index === -1;
+  if (!isAlreadyClosed && !askToClose(index)) return false;
   dialog.isClosing = true;
-  goBack();
+  goBackIfClosing();
   return true;
 }
 
 /**
- * Handles Escape, for which the browser sends "cancel" and then "close". If the user wants to keep the input, "cancel"
- * is prevented. A browser does not always allow that, and the dialog is then shown again on "close".
- * A dialog that `popstate` has removed also gets "close", which does nothing, since it is no longer on the stack.
- * @type {(dialog: Dialog) => (event: Event & {target: HTMLDialogElement}) => void}
+ * On Escape, the browser sends "cancel", and unless that is prevented, it closes the element and sends "close".
+ * @param {Dialog} dialog
+ * @param {Event} event
  */
-const onEscape = (dialog) => (event) => {
-  if (event.type === "cancel" && !event.cancelable) return;
-  if (close(dialog)) return;
-  if (event.type === "cancel") event.preventDefault();
-  else event.target.showModal();
-};
+function onCancel(dialog, event) {
+  // The browser does not always let the page prevent it. `onElementClosed` then asks the user instead.
+  if (!event.cancelable) return;
+  if (!requestClose(dialog)) event.preventDefault();
+}
 
 /**
- * Opens a dialog. When it has closed, returns what its view passed to `close`, or undefined.
+ * Shows the element again if the browser has closed it, but the user wants to keep its input.
+ * @param {Dialog} dialog
+ * @param {Event} event
+ */
+function onElementClosed(dialog, event) {
+  const element = /** @type {HTMLDialogElement} */ (event.target);
+  if (!requestClose(dialog)) element.showModal();
+}
+
+/**
+ * Opens a dialog, whose content gets a function `close`. When the dialog has closed, this returns what was passed to
+ * `close`, or undefined if it was closed in another way.
+ *
+ *     const answer = await openDialog("Continue?", (close) => button("Yes", () => close("yes")));
+ *
  * @template T
  * @param {string} title
- * @param {(close: (result?: T) => Promise<unknown>) => Content} view
+ * @param {(close: (result?: T) => Promise<unknown>) => Content} renderContent
  * @returns {Promise<T | undefined>}
  */
-export function openDialog(title, view, { isWide = false } = {}) {
+export function openDialog(title, renderContent, { isWide = false } = {}) {
   /** @type {T | undefined} */
   let result;
-  /** @param {T} [value] */
-  function closeWith(value) {
-    // If the dialog stays open, never resolve, so that whatever was to follow its closing does not happen.
-    if (!close(dialog)) return new Promise(() => {});
-    result = value;
-    // The extra step lets the code that awaits `openDialog` continue before the code that awaits `close`.
-    return Promise.resolve().then(() => closed);
-  }
   /** @type {Dialog} */
-  const dialog = { title, render: () => view(closeWith), isWide, onClosed() {} };
+  const dialog = { title, render: () => renderContent(close), isWide, onClosed() {} };
   /** @type {Promise<T | undefined>} */
   const closed = new Promise((resolve) => {
     dialog.onClosed = () => resolve(result);
   });
+
+  /**
+   * Resolves when the dialog has closed.
+   * @param {T} [value]
+   */
+  function close(value) {
+    // If the dialog stays open, never resolve, so that whatever was to follow its closing does not happen.
+    if (!requestClose(dialog)) return new Promise(() => {});
+    result = value;
+    // A promise that follows `closed` resolves after it. So the dialog's opener continues first, and can use the result
+    // before the caller of `close` goes on, as a form does to refetch the screen's data.
+    return Promise.resolve().then(() => closed);
+  }
+
   stack.push(dialog);
   history.pushState({ dialogs: stack.length }, "");
   rerender();
   const element = elementAt(stack.length - 1);
   element?.showModal();
-  /** @type {HTMLElement | null | undefined} */ (
-    element?.querySelector("input:not([readonly]), select, textarea")
-  )?.focus();
+  const firstField = element?.querySelector("input:not([readonly]), select, textarea");
+  if (firstField instanceof HTMLElement) firstField.focus();
   return closed;
 }
 
@@ -156,19 +203,35 @@ export const topDialog = () => stack.findLast((dialog) => !dialog.isClosing);
 /** @param {Dialog | undefined} dialog */
 export const isOpen = (dialog) => stack.some((stackedDialog) => stackedDialog === dialog);
 
-/** @param {(dialog: Dialog) => Content} notice */
-export const dialogs = (notice) =>
+/**
+ * @param {Dialog} dialog
+ * @param {number} index
+ * @param {Content} toast
+ */
+function renderDialog(dialog, index, toast) {
+  /** @param {Event} event */
+  const cancelListener = (event) => onCancel(dialog, event);
+  /** @param {Event} event */
+  const closeListener = (event) => onElementClosed(dialog, event);
+  return html`
+      <dialog class="ds-dialog ${dialog.isWide ? "wide" : ""}" aria-labelledby="dialog-${index}"
+        @cancel=${cancelListener} @close=${closeListener}>
+        <div class="heading">
+          <h2 id="dialog-${index}">${dialog.title}</h2>
+          ${button(t("action.close"), () => requestClose(dialog), { icon: "x", variant: "tertiary", isIconOnly: true })}
+        </div>
+        <div class="stack">${dialog.render()}</div>
+        ${toast}
+      </dialog>`;
+}
+
+/**
+ * Renders all open dialogs. The app shell calls it after the rest of the page.
+ * @param {(dialog: Dialog) => Content} renderToast Renders the result of a change that was made in that dialog, if any.
+ */
+export const renderDialogs = (renderToast) =>
   repeat(
     stack,
     (dialog) => dialog,
-    (dialog, index) => html`
-      <dialog class="ds-dialog ${dialog.isWide ? "wide" : ""}" aria-labelledby="dialog-${index}"
-        @cancel=${onEscape(dialog)} @close=${onEscape(dialog)}>
-        <div class="heading">
-          <h2 id="dialog-${index}">${dialog.title}</h2>
-          ${button(t("action.close"), () => close(dialog), { icon: "x", variant: "tertiary", isIconOnly: true })}
-        </div>
-        <div class="stack">${dialog.render()}</div>
-        ${notice(dialog)}
-      </dialog>`,
+    (dialog, index) => renderDialog(dialog, index, renderToast(dialog)),
   );

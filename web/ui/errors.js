@@ -51,12 +51,12 @@ export function describeError(error) {
 /**
  * As `describeError`, for a change that failed.
  * @param {unknown} error
- * @param {ErrorFormatter} [explain]
+ * @param {ErrorFormatter} [formatError]
  */
-export function describeFailedChange(error, explain) {
+export function describeFailedChange(error, formatError) {
   if (error instanceof ServiceUnavailableError)
     return error.isRateLimited ? describeLimit(error) : t("error.not_saved");
-  return (error instanceof ApiError && explain?.(error)) || describeError(error);
+  return (error instanceof ApiError && formatError?.(error)) || describeError(error);
 }
 
 /** The user said no to a question that a form asked while saving. The form stays as it is, and shows no error. */

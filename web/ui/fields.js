@@ -8,15 +8,15 @@ import { html, nothing } from "./html.js";
 
 /**
  * @typedef {object} FieldOptions
- * @property {boolean} [isOptional] A field is required unless this is set.
+ * @property {boolean} [isOptional] A field is required unless this is set, or it consists of checkboxes.
  * @property {Content} [hint]
  * @property {string} [errorMessage] The sentence to show when the API rejects the field. It gives the remedy.
  * @property {string[]} [apiNames] The API's names for the field, where they are not the field's own.
  */
 /** @typedef {{value: string, label: Content, hint?: Content}} Choice */
-/** @typedef {{value?: string | number | null | undefined, onChange?: (value: string) => void}} Valued */
+/** @typedef {{value?: string | number | null | undefined, onChange?: (value: string) => void}} ValueOptions */
 
-/** @typedef {[name: string, label: string, options: FieldOptions & Valued]} TimeField */
+/** @typedef {[name: string, label: string, options: FieldOptions & ValueOptions]} TimeField */
 
 let formCount = 0;
 
@@ -25,8 +25,8 @@ let formCount = 0;
  */
 const msOf = (time) => Date.parse(`1970-01-01T${time}Z`);
 
-/** @param {Valued["onChange"]} onChange */
-const listener = (onChange) => (/** @type {Event & {target: HTMLInputElement}} */ event) =>
+/** @param {ValueOptions["onChange"]} onChange */
+const valueListener = (onChange) => (/** @type {Event & {target: HTMLInputElement}} */ event) =>
   onChange?.(event.target.value);
 
 /** Each method renders a field. Name a field as the API does, and its errors find it. */
@@ -102,7 +102,7 @@ export class Fields {
   /**
    * @param {string} name
    * @param {string} label
-   * @param {FieldOptions & Valued & {type?: string, min?: string | number, max?: string | number, maxLength?: number, autocomplete?: string, inputMode?: string, accept?: string}} options
+   * @param {FieldOptions & ValueOptions & {type?: string, min?: string | number, max?: string | number, maxLength?: number, autocomplete?: string, inputMode?: string, accept?: string}} options
    */
   input(name, label, options = {}) {
     const { type = "text", value, min, max, maxLength, autocomplete = "off", accept } = options;
@@ -113,7 +113,7 @@ export class Fields {
         max=${max ?? nothing} maxlength=${maxLength ?? nothing} autocomplete=${autocomplete} accept=${accept ?? nothing}
         inputmode=${options.inputMode ?? nothing}
         ?required=${!options.isOptional} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}
-        @input=${listener(options.onChange)}>
+        @input=${valueListener(options.onChange)}>
       ${field.error}</div>`;
   }
 
@@ -144,7 +144,7 @@ export class Fields {
    * An optional day, month or year in the past. A browser's date field takes only whole days.
    * @param {string} name
    * @param {string} label
-   * @param {FieldOptions & Valued & {autocomplete?: string}} options
+   * @param {FieldOptions & ValueOptions & {autocomplete?: string}} options
    */
   partialDate(name, label, options = {}) {
     const texts = { hint: t("form.partial_date"), errorMessage: t("form.partial_date_invalid") };
@@ -154,7 +154,7 @@ export class Fields {
   /**
    * @param {string} name
    * @param {string} label
-   * @param {FieldOptions & Valued & {maxLength?: number, rows?: number}} options
+   * @param {FieldOptions & ValueOptions & {maxLength?: number, rows?: number}} options
    */
   textarea(name, label, options = {}) {
     const field = this.declare(name, label, options);
@@ -162,7 +162,7 @@ export class Fields {
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
       <textarea class="ds-input" id=${field.id} name=${name} rows=${options.rows ?? 3} .defaultValue=${options.value ?? ""}
         maxlength=${options.maxLength ?? nothing} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
-        aria-describedby=${field.describedBy} @input=${listener(options.onChange)}></textarea>
+        aria-describedby=${field.describedBy} @input=${valueListener(options.onChange)}></textarea>
       ${field.error}</div>`;
   }
 
@@ -170,14 +170,14 @@ export class Fields {
    * @param {string} name
    * @param {string} label
    * @param {Choice[]} choices
-   * @param {FieldOptions & Valued} options
+   * @param {FieldOptions & ValueOptions} options
    */
   select(name, label, choices, options = {}) {
     const field = this.declare(name, label, options);
     return html`<div class="ds-field">
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
       <select class="ds-input" id=${field.id} name=${name} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
-        aria-describedby=${field.describedBy} @change=${listener(options.onChange)}>
+        aria-describedby=${field.describedBy} @change=${valueListener(options.onChange)}>
         ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === options.value}>${label}</option>`)}
       </select>
       ${field.error}</div>`;
@@ -188,7 +188,7 @@ export class Fields {
    * @param {string} name
    * @param {string} label
    * @param {Choice[]} choices
-   * @param {FieldOptions & Valued & {values?: string[]}} options
+   * @param {FieldOptions & ValueOptions & {values?: string[]}} options
    */
   choices(name, label, choices, options = {}) {
     const field = this.declare(name, label, options);
@@ -198,7 +198,7 @@ export class Fields {
       return html`<div class="ds-field">
         <input class="ds-input" id=${id} name=${name} type=${options.values ? "checkbox" : "radio"} value=${value}
           ?checked=${checked.includes(value)} ?required=${!options.values && !options.isOptional}
-          @change=${listener(options.onChange)}>
+          @change=${valueListener(options.onChange)}>
         <label class="ds-label" for=${id}>${label}${hint ? html`<small class="detail">${hint}</small>` : nothing}</label></div>`;
     });
     return html`<fieldset class="choices" aria-describedby=${field.describedBy}>

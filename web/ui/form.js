@@ -95,12 +95,11 @@ export class Form {
     try {
       checkFields(form);
       this.#clearErrors();
-      const outcome = await this.options.save(new Values(form));
+      const result = await this.options.save(new Values(form));
       this.#wasUnanswered = false;
       setUnsaved(form, false);
       await close?.();
-      // This also reloads the screen's data.
-      await refetchAndShowToast(outcome);
+      await refetchAndShowToast(result);
     } catch (error) {
       this.#handleFailure(error, form, Boolean(close));
     }
@@ -135,7 +134,7 @@ export class Form {
   /** @param {unknown} error */
   #showError(error) {
     this.#fields.errors.clear();
-    this.#problem = this.#renderPlaceAtFields(error);
+    this.#problem = this.#placeErrorAtFields(error);
     rerender();
   }
 
@@ -143,7 +142,7 @@ export class Form {
    * Puts an error at its fields. Returns null if that says it all, or else a sentence for the summary.
    * @param {unknown} error
    */
-  #renderPlaceAtFields(error) {
+  #placeErrorAtFields(error) {
     if (error instanceof ValidationError) {
       const isPlaced = this.#fields.setErrors(error.fields);
       return isPlaced ? null : Object.values(error.fields).join(" ");

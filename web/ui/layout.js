@@ -1,4 +1,12 @@
-/** The small pieces that screens are made of. */
+/**
+ * The small pieces that screens are made of: the page with its heading, cards, buttons, lists and bars.
+ *
+ * The main menu is divided into sections, such as Members, each with a few screens as its tabs. What a page's heading
+ * shows of its section comes from the app shell, through `setNavSection`.
+ *
+ * `data-count` and `data-total` are hooks for a browser test. It follows each link that shows a number (`data-count`),
+ * and checks that the list which opens has that many rows (`data-total`).
+ */
 
 import { t } from "../texts/common/index.js";
 /** @import { Content, IconName } from "../types.js" */
@@ -8,12 +16,16 @@ import { icon } from "./icon.js";
 import { moreMenu } from "./menus.js";
 
 /**
- * The current section's "Help", tabs and "More options". The app shell sets them, and `page` renders them.
- * @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content, menuItems?: Content[]}}
+ * @typedef {object} SectionHeading
+ * @property {(guide?: string) => unknown} [openHelp] Opens the screen's help text.
+ * @property {() => Content} [tabs]
+ * @property {Content[]} [menuItems] Links to the section's rarely used screens, for the menu "More options".
  */
+
+/** @type {SectionHeading} */
 let navSection = {};
 
-/** @param {typeof navSection} current */
+/** @param {SectionHeading} current */
 export function setNavSection(current) {
   navSection = current;
 }
@@ -22,8 +34,11 @@ export function setNavSection(current) {
 export const currentSectionTabs = () => navSection.tabs?.();
 
 /**
- * Opens the screen's section of the guides. `guide` replaces the section's.
- * @param {{guide?: string | undefined, isIconOnly?: boolean}} options
+ * The button that opens the screen's help text, if it has one.
+ * @param {object} options
+ * @param {string | undefined} [options.guide] The help text links to one of the party's own guides, by default the one
+ *   for the current section. This is the key of another.
+ * @param {boolean} [options.isIconOnly]
  */
 export function helpButton({ guide, isIconOnly = false } = {}) {
   const { openHelp } = navSection;
@@ -32,33 +47,45 @@ export function helpButton({ guide, isIconOnly = false } = {}) {
 }
 
 /**
- * A screen, with its section's tabs unless it has a way `back`. `menuItems` are the buttons for rare actions, which follow the section's optional screens.
- * Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
- * @param {{title: string, tabTitle?: string, subtitle?: Content, back?: {label: string, href: string}, actions?: Content, menuItems?: Content[], guide?: string | undefined}} heading
+ * @typedef {object} PageHeading
+ * @property {string} title
+ * @property {string} [tabTitle] The browser tab's title, by default `title`. Give it if `title` may contain a person's
+ *   name, which must not end up in the browser's history.
+ * @property {Content} [subtitle]
+ * @property {{label: string, href: string}} [back] A link to the parent screen, shown instead of the section's tabs.
+ * @property {Content} [actions] The main buttons.
+ * @property {Content[]} [menuItems] The buttons for rare actions, which come last under "More options".
+ * @property {string | undefined} [guide] As for `helpButton`.
+ */
+
+/**
+ * A whole screen. It also sets the browser tab's title.
+ * @param {PageHeading} heading
  * @param {Content} content
  */
 export function page({ title, tabTitle = title, subtitle, back, actions, menuItems = [], guide }, content) {
   document.title = `${tabTitle} – Samtal`;
+  const sectionItems = navSection.menuItems ?? [];
   return html`
     ${back ? html`<a class="back" href=${back.href}>${icon("chevron-left")}${back.label}</a>` : nothing}
     <div class="heading">
       <div class="title"><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
       ${helpButton({ guide })}
       ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
-      ${moreMenu([...(navSection.menuItems ?? []), ...menuItems])}
+      ${moreMenu([...sectionItems, ...menuItems])}
     </div>
     ${back ? nothing : currentSectionTabs()}
     ${content}`;
 }
 
 /**
- * A screen with nothing on it but a way on.
+ * A screen with only a message, such as "Page not found".
  * @param {string} title
- * @param {Content} [about]
- * @param {Content} way
+ * @param {Content} [explanation]
+ * @param {Content} buttons By default, a link to the home page.
  */
-export const messagePage = (title, about, way = button(t("shell.home"), "/", { variant: "primary" })) =>
-  page({ title, subtitle: about }, html`<div class="buttons">${way}</div>`);
+export const messagePage = (title, explanation, buttons = button(t("shell.home"), "/", { variant: "primary" })) =>
+  page({ title, subtitle: explanation }, html`<div class="buttons">${buttons}</div>`);
 
 /**
  * A white box. Tabs and tables in it reach its edges.
@@ -72,40 +99,68 @@ export const card = ({ title, actions }, content) => html`
   </section>`;
 
 /**
- * A button, or a link that looks like one if `action` is a URL. A screen has one primary button.
- * `ariaContext` tells a screen reader which row's button it is. `count` is as for `countLink`.
- * The second click of a double click is ignored unless `isRepeatable`: by then, the button may do something else.
+ * @typedef {object} ButtonOptions
+ * @property {"primary" | "secondary" | "tertiary"} [variant] A screen has one primary button.
+ * @property {IconName} [icon]
+ * @property {boolean} [isIconOnly]
+ * @property {boolean} [isDestructive]
+ * @property {string} [ariaContext] Tells a screen reader which row's button it is, as in "Remove: Anna Berg".
+ * @property {boolean} [isRepeatable] `shell/main.js` ignores the second click of a double click, since by then a button
+ *   may do something else. This exempts the button.
+ * @property {number | undefined} [count] For a link to a list: the number of rows that the label promises.
+ */
+
+/**
+ * @param {string} label
+ * @param {ButtonOptions} options
+ */
+function ariaLabelOf(label, { ariaContext, isIconOnly }) {
+  if (ariaContext) return `${label}: ${ariaContext}`;
+  return isIconOnly ? label : nothing;
+}
+
+/**
+ * A button, or a link that looks like one if `action` is a URL.
  * @param {string} label
  * @param {string | ((event: MouseEvent) => unknown)} action
- * @param {{variant?: "primary" | "secondary" | "tertiary", icon?: IconName, isIconOnly?: boolean, isDestructive?: boolean, ariaContext?: string, isRepeatable?: boolean, count?: number | undefined}} options
+ * @param {ButtonOptions} options
  */
 export function button(label, action, options = {}) {
-  const { variant = "secondary", icon: name, isIconOnly, isDestructive, ariaContext, isRepeatable, count } = options;
-  const content = html`${name ? icon(name) : nothing}${isIconOnly ? nothing : label}`;
-  const fullLabel = ariaContext ? `${label}: ${ariaContext}` : isIconOnly ? label : nothing;
+  const {
+    variant = "secondary",
+    icon: iconName,
+    isIconOnly,
+    isDestructive,
+    ariaContext,
+    isRepeatable,
+    count,
+  } = options;
+  const content = html`${iconName ? icon(iconName) : nothing}${isIconOnly ? nothing : label}`;
+  const ariaLabel = ariaLabelOf(label, options);
   const colour = isDestructive ? "danger" : "accent";
   if (typeof action === "string") {
     return html`<a class="ds-button" href=${action} data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
-      aria-label=${fullLabel} data-count=${count ?? nothing}>${content}</a>`;
+      aria-label=${ariaLabel} data-count=${count ?? nothing}>${content}</a>`;
   }
-  // When rows move, the focus must not stay on a button that is now another row's.
+  // Without a key, lit would reuse the element when rows move, and the focus would stay on what is now another row's button.
   return keyed(
     ariaContext,
     html`<button class="ds-button" type="button" data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
-      ?data-repeatable=${isRepeatable} aria-label=${fullLabel} @click=${action}>${content}</button>`,
+      ?data-repeatable=${isRepeatable} aria-label=${ariaLabel} @click=${action}>${content}</button>`,
   );
 }
 
 /**
+ * A small coloured label, such as a status.
  * @param {Content} text
  * @param {"neutral" | "info" | "success" | "warning" | "violet" | "danger"} colour
- * @param {IconName} [name]
+ * @param {IconName} [iconName]
  */
-export const tag = (text, colour = "neutral", name) =>
-  html`<span class="ds-tag" data-color=${colour}>${name ? icon(name) : nothing}${text}</span>`;
+export const tag = (text, colour = "neutral", iconName) =>
+  html`<span class="ds-tag" data-color=${colour}>${iconName ? icon(iconName) : nothing}${text}</span>`;
 
 /**
- * A number that opens exactly the rows that it counted. A test compares it with the `total` at its URL.
+ * A number that links to a list of exactly the rows that it counted.
  * @param {number} count
  * @param {string} url
  * @param {Content} text
@@ -114,14 +169,14 @@ export const countLink = (count, url, text = formatNumber(count)) =>
   html`<a href=${url} data-count=${count}>${text}</a>`;
 
 /**
- * A sentence that says how many rows a list has, for a `countLink` to agree with. A table needs none.
+ * A sentence that says how many rows a list has. It is for lists other than a `Table`, which sets `data-total` itself.
  * @param {number} count
  * @param {Content} text
  */
 export const total = (count, text) => html`<p class="soft" data-total=${count}>${text}</p>`;
 
 /**
- * Links to the lists of one screen.
+ * A row of links that look like tabs, each with an optional count.
  * @param {string} label
  * @param {{label: string, href: string, isCurrent: boolean, count?: number | undefined}[]} entries
  */
@@ -138,19 +193,30 @@ export const tabs = (label, entries) => html`
   </nav>`;
 
 /**
- * Labels with their values. Empty values are left out.
+ * Labels with their values. A pair is left out if its value is null, undefined or "".
  * @param {[string, Content][]} pairs
  */
-export const descriptionList = (pairs) => html`
+export function descriptionList(pairs) {
+  const filledPairs = pairs.filter(([, value]) => (value ?? "") !== "");
+  return html`
   <dl class="description-list">
-    ${pairs.filter(([, value]) => (value ?? "") !== "").map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}
+    ${filledPairs.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}
   </dl>`;
+}
 
 /**
- * A short list, such as what is coming. `leading` is an `icon`, a `dateBadge`, a `coverTile` or a `face`.
- * `below` is a line that also runs under the buttons in `trailing`.
- * A `key` keeps a row that arrives later from taking over the button that somebody is pressing.
- * @param {{key?: unknown, leading?: Content, title: Content, description?: Content, trailing?: Content, below?: Content}[]} entries
+ * @typedef {object} ListItem
+ * @property {unknown} [key] Keeps a row that arrives later from taking over the button that somebody is pressing.
+ * @property {Content} [leading] Something small before the title, such as an icon or a `dateBadge`.
+ * @property {Content} title
+ * @property {Content} [description]
+ * @property {Content} [trailing] The row's buttons.
+ * @property {Content} [below] A line across the whole row, also under the buttons.
+ */
+
+/**
+ * A short list, such as the coming activities.
+ * @param {ListItem[]} entries
  */
 export const itemList = (entries) => html`
   <ul class="item-list">
@@ -167,7 +233,10 @@ export const itemList = (entries) => html`
     )}
   </ul>`;
 
-/** @param {string} when */
+/**
+ * The day and month of a date, as a small calendar leaf.
+ * @param {string} when
+ */
 export const dateBadge = (when) => html`<time class="date" datetime=${when}>
   <b>${formatDate(when, { day: "numeric" })}</b> ${formatDate(when, { month: "short" }).replace(".", "")}</time>`;
 
@@ -179,9 +248,11 @@ export const dateBadge = (when) => html`<time class="date" datetime=${when}>
 export const emptyState = (text, action) => html`<div class="empty"><p>${text}</p>${action}</div>`;
 
 /**
- * A bar that repeats a number in the text beside it. `mark` is a line on the bar. Both are shares of 1.
- * @param {number} share
- * @param {{mark?: number | undefined, isBehind?: boolean}} options
+ * A progress bar. It has no text, so show its number beside it.
+ * @param {number} share How much is filled, from 0 to 1.
+ * @param {object} options
+ * @param {number | undefined} [options.mark] Where a line crosses the bar, from 0 to 1, such as at the expected progress.
+ * @param {boolean} [options.isBehind] Colours the bar as a warning.
  */
 export const bar = (share, { mark, isBehind } = {}) => html`
   <span class="bar ${isBehind ? "behind" : ""}">
@@ -190,7 +261,7 @@ export const bar = (share, { mark, isBehind } = {}) => html`
   </span>`;
 
 /**
- * Numbers with bars on one scale.
+ * Numbers with bars on one scale. `isQuiet` gives the bars a paler colour.
  * @param {{label: string, count: number}[]} entries
  */
 export function countBars(entries, { isQuiet = false } = {}) {
@@ -201,7 +272,8 @@ export function countBars(entries, { isQuiet = false } = {}) {
 }
 
 /**
- * Encoded, since strangers write these: an e-mail address can hold `?bcc=`.
+ * Returns the `mailto:` URL of an e-mail address. Everything but the last `@` is percent-encoded, because anybody can
+ * submit an address, and one that contains `?bcc=` would otherwise add a recipient.
  * @param {string} address
  */
 export const mailUrl = (address) => `mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}`;

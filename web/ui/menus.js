@@ -8,11 +8,12 @@ import { icon } from "./icon.js";
 
 const MARGIN_PX = 8;
 
-const openButton = () => /** @type {HTMLElement | null} */ (document.querySelector(".dropdown > [aria-expanded=true]"));
+const findOpenMenuButton = () =>
+  /** @type {HTMLElement | null} */ (document.querySelector(".dropdown > [aria-expanded=true]"));
 
 /** The list has a fixed position, so that a table's edge does not cut it. */
 function positionList() {
-  const opener = openButton();
+  const opener = findOpenMenuButton();
   const list = opener?.nextElementSibling;
   if (!opener || !(list instanceof HTMLElement)) return;
   const { left, top, bottom } = opener.getBoundingClientRect();
@@ -29,8 +30,8 @@ function positionList() {
  * Runs before the clicked entry's action, so that its dialog returns the focus to the menu's button.
  * @param {Event} event
  */
-function toggle({ target }) {
-  const opener = openButton();
+function toggleOnClick({ target }) {
+  const opener = findOpenMenuButton();
   const clicked = target instanceof Element ? target.closest(".dropdown > button") : null;
   if (target instanceof Node && opener?.parentElement?.contains(target)) opener.focus();
   opener?.setAttribute("aria-expanded", "false");
@@ -40,7 +41,7 @@ function toggle({ target }) {
 
 /** @param {KeyboardEvent} event */
 function closeOnEscape(event) {
-  const opener = openButton();
+  const opener = findOpenMenuButton();
   if (event.key !== "Escape" || !opener) return;
   event.preventDefault();
   opener.setAttribute("aria-expanded", "false");
@@ -49,13 +50,13 @@ function closeOnEscape(event) {
 
 /** @param {FocusEvent} event */
 function closeOnLeaving({ target }) {
-  const opener = openButton();
+  const opener = findOpenMenuButton();
   // Safari gives a clicked button no focus, and passes it to the element around the menu.
   if (!(target instanceof Node) || target.contains(opener) || opener?.parentElement?.contains(target)) return;
   opener?.setAttribute("aria-expanded", "false");
 }
 
-document.addEventListener("click", toggle, { capture: true });
+document.addEventListener("click", toggleOnClick, { capture: true });
 document.addEventListener("keydown", closeOnEscape);
 document.addEventListener("focusin", closeOnLeaving);
 document.addEventListener("scroll", positionList, { capture: true });
@@ -64,16 +65,16 @@ addEventListener("resize", positionList);
 /**
  * Rare actions, as `button`s. Falsy entries are left out. Put a destructive action last.
  * @param {Content[]} entries
- * @param {string} [about] Tells a screen reader which row's menu it is.
+ * @param {string} [ariaContext] Tells a screen reader which row's menu it is.
  */
-export function moreMenu(entries, about) {
+export function moreMenu(entries, ariaContext) {
   if (!entries.some((entry) => entry && entry !== nothing)) return nothing;
   const label = t("shell.more_options");
   return keyed(
-    about,
+    ariaContext,
     html`<div class="dropdown more">
       <button class="ds-button" type="button" data-variant="secondary" aria-expanded="false"
-        aria-label=${about ? `${label}: ${about}` : label}>${icon("ellipsis")}<span>${label}</span></button>
+        aria-label=${ariaContext ? `${label}: ${ariaContext}` : label}>${icon("ellipsis")}<span>${label}</span></button>
       <div>${entries.map((entry) => entry || nothing)}</div>
     </div>`,
   );

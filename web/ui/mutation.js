@@ -1,8 +1,9 @@
 /**
  * The toast that says what a change did, and offers to undo it. There is one toast at a time.
  *
- * `runMutation` runs a button's change, and shows "Waiting" if it is slow. `refetchAndShowToast` then reloads the screen's data, shows
- * "Updating" if that is slow, and finally shows the result. A form saves by itself, and calls only `refetchAndShowToast`.
+ * `runMutation` runs a button's change, and shows "Waiting" if it is slow. `refetchAndShowToast` then reloads the screen's
+ * data, shows "Updating" if that is slow, and finally shows the result. A form saves by itself, and calls only
+ * `refetchAndShowToast`.
  */
 
 import { forgetUnsaved } from "../api/unsaved.js";
@@ -26,8 +27,8 @@ import { refetchAll, refetchChanged } from "./resource.js";
  */
 
 /** The key under which `navigateWithToast` stores a toast for the next page. */
-const CARRIED = "toast";
-const SLOW_MS = 1500;
+const CARRIED_TOAST_KEY = "toast";
+const SLOW_CHANGE_MS = 1500;
 const SLOW_RELOAD_MS = 300;
 
 const FAILURE_COLOUR = "danger";
@@ -36,50 +37,50 @@ const FAILURE_COLOUR = "danger";
  * The toast that is shown.
  * @type {{text: Content, next?: Content, undo?: MutationResult["undo"], undone?: string, rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null}
  */
-let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
-sessionStorage.removeItem(CARRIED);
+let current = sessionStorage.getItem(CARRIED_TOAST_KEY) ? { text: sessionStorage.getItem(CARRIED_TOAST_KEY) } : null;
+sessionStorage.removeItem(CARRIED_TOAST_KEY);
 /** Whether `runMutation` is running a change. */
 let isBusy = false;
 /**
  * The dialog in which the change was made. It shows the toast, since the page behind it cannot be used.
  * @type {Dialog | undefined}
  */
-let origin;
+let originDialog;
 
 /**
  * Loads the screen's data again, and shows what was done.
- * @param {MutationResult | void} outcome
+ * @param {MutationResult | void} result
  */
-export async function refetchAndShowToast(outcome) {
+export async function refetchAndShowToast(result) {
   // The last change's undo must not stand beside this change's result.
   current = null;
-  origin = topDialog();
-  const slow = outcome ? setTimeout(showUpdating, SLOW_RELOAD_MS) : undefined;
-  await refetchChanged(outcome?.rowId);
+  originDialog = topDialog();
+  const slow = result ? setTimeout(showUpdating, SLOW_RELOAD_MS) : undefined;
+  await refetchChanged(result?.rowId);
   clearTimeout(slow);
-  const link = outcome?.href ? html` <a href=${outcome.href}>${t("action.open")}</a>` : nothing;
-  current = outcome
+  const link = result?.href ? html` <a href=${result.href}>${t("action.open")}</a>` : nothing;
+  current = result
     ? {
-        text: html`${outcome.successMessage}${link}`,
-        next: outcome.next,
-        undo: outcome.undo,
-        undone: outcome.undone,
-        rowId: outcome.rowId,
+        text: html`${result.successMessage}${link}`,
+        next: result.next,
+        undo: result.undo,
+        undone: result.undone,
+        rowId: result.rowId,
       }
     : null;
   rerender();
-  keepFocus();
+  restoreFocus();
 }
 
 /** @param {Content} text */
 export function showErrorToast(text) {
   current = { text, colour: FAILURE_COLOUR };
-  origin = topDialog();
+  originDialog = topDialog();
   rerender();
 }
 
 /** The button that had the focus may have left, with its row or its toast. */
-function keepFocus() {
+function restoreFocus() {
   if (document.activeElement !== document.body) return;
   /** @type {HTMLElement | null} */
   const next = document.querySelector(".toast button") ?? document.querySelector("main");
@@ -94,27 +95,27 @@ function showUpdating() {
 
 function showWaiting() {
   current = { text: t("action.waiting"), colour: "info" };
-  origin = topDialog();
+  originDialog = topDialog();
   rerender();
 }
 
 /**
  * Runs the change that a button asks for, and reports its result or its failure. A second tap meanwhile is ignored.
  * @param {() => Promise<MutationResult | void>} change
- * @param {ErrorFormatter} [explain]
+ * @param {ErrorFormatter} [formatError]
  */
-export async function runMutation(change, explain) {
+export async function runMutation(change, formatError) {
   if (isBusy) return;
   isBusy = true;
   document.body.classList.add("busy");
-  const slow = setTimeout(showWaiting, SLOW_MS);
+  const slow = setTimeout(showWaiting, SLOW_CHANGE_MS);
   const [result] = await Promise.allSettled([Promise.resolve().then(change)]);
   // Stop being busy before the reload. Its parts appear one by one, and a tap on one of their buttons must not be ignored.
   clearTimeout(slow);
   isBusy = false;
   document.body.classList.remove("busy");
   if (result.status === "fulfilled") return refetchAndShowToast(result.value);
-  showErrorToast(describeFailedChange(result.reason, explain));
+  showErrorToast(describeFailedChange(result.reason, formatError));
   // The change may have failed because the page was out of date.
   refetchAll();
 }
@@ -131,18 +132,18 @@ export async function confirmAndMutate(question, ...change) {
 /**
  * Opens another screen, and shows a toast there. The text is stored briefly, so it must not name a person.
  * @param {string} url
- * @param {string} done
+ * @param {string} successMessage
  * @returns {Promise<never>}
  */
-export function navigateWithToast(url, done) {
-  sessionStorage.setItem(CARRIED, done);
+export function navigateWithToast(url, successMessage) {
+  sessionStorage.setItem(CARRIED_TOAST_KEY, successMessage);
   forgetUnsaved();
   location.assign(url);
   return new Promise(() => {});
 }
 
 /** @param {() => Promise<unknown>} undo */
-async function takeBack(undo) {
+async function runUndo(undo) {
   const { rowId, undone = t("action.undone") } = current ?? {};
   await runMutation(async () => {
     await undo();
@@ -151,13 +152,13 @@ async function takeBack(undo) {
   // If the undo failed, the toast now says so. Keep the button, so that it can be tried again.
   if (current?.colour === FAILURE_COLOUR) current = { ...current, undo, undone };
   rerender();
-  keepFocus();
+  restoreFocus();
 }
 
 function dismiss() {
   current = null;
   rerender();
-  keepFocus();
+  restoreFocus();
 }
 
 /**
@@ -165,14 +166,14 @@ function dismiss() {
  * @param {Dialog} [dialog] The dialog that is being rendered, or undefined for the page.
  */
 export function renderToast(dialog) {
-  const owner = isOpen(origin) ? origin : undefined;
+  const owner = isOpen(originDialog) ? originDialog : undefined;
   if (dialog !== owner) return nothing;
   const { text, next, undo, isUpdating, colour = "success" } = current ?? {};
   return html`
     <div class="toast ${isUpdating ? "updating" : ""}" role="status" data-color=${colour}>
       ${text ? html`<p>${text}</p>` : nothing}
       ${next ?? nothing}
-      ${undo ? button(t("action.undo"), () => takeBack(undo), { icon: "undo-2" }) : nothing}
+      ${undo ? button(t("action.undo"), () => runUndo(undo), { icon: "undo-2" }) : nothing}
       ${text && !isUpdating ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
     </div>`;
 }

@@ -1,6 +1,11 @@
-/** The pages that a list shows. Each is read once until it is invalidated, since the access log records every reading. */
+/**
+ * The cache behind a long list that the API returns page by page, and that the user extends with "Show more".
+ *
+ * The server logs every reading of personal data, so a page is fetched again only when it has been invalidated.
+ */
 
 /**
+ * `next` is the cursor with which the following page is fetched. The last page has none.
  * @template T
  * @typedef {{items: T[], next?: string | null}} Page
  */
@@ -8,48 +13,65 @@
 /** @param {object} item */
 const idOf = (item) => ("id" in item ? item.id : null);
 
+/**
+ * Returns the rows of all pages, each only once. A row that has moved between two requests can be on two pages.
+ * @template {object} T
+ * @param {Page<T>[]} pages
+ */
+function uniqueRows(pages) {
+  const rows = pages.flatMap((page) => page.items);
+  const rowsById = new Map(rows.map((row) => [idOf(row) ?? row, row]));
+  return [...rowsById.values()];
+}
+
 /** @template {object} T */
-export class Pages {
+export class PageCache {
   /**
-   * The pages that need no reading.
+   * The list's first pages, as far as they have been fetched and are still valid.
    * @type {Page<T>[]}
    */
   #cached = [];
   /** How many pages the user has asked for. */
-  #length = 1;
+  #wantedCount = 1;
   /**
-   * The first page that has had each row. A row that has left is kept, for its undo.
+   * By a row's id, the lowest index of a page on which it has been seen. Entries are never deleted: if the user removes
+   * a row and then undoes that, its entry tells which page to fetch again.
    * @type {Map<unknown, number>}
    */
   #pageOfRow = new Map();
-  #readPage;
+  #fetchPage;
 
-  /** @param {(cursor: string | undefined) => Promise<Page<T>>} readPage */
-  constructor(readPage) {
-    this.#readPage = readPage;
+  /** @param {(cursor: string | undefined) => Promise<Page<T>>} fetchPage */
+  constructor(fetchPage) {
+    this.#fetchPage = fetchPage;
   }
 
-  /** Reads the pages that are missing, and returns the whole list. Only the latest call's result is current. */
+  /**
+   * Fetches the wanted pages that are not cached, and returns the whole list. If another call or an invalidation comes
+   * meanwhile, this call stops early, and the caller must discard its result.
+   */
   async read() {
-    // Each call fills its own copy, so a late response to an earlier call is never cached.
+    // This call adds pages to an array of its own, which is the cache until a later call or an invalidation replaces it.
+    // A response that arrives after that goes into the replaced array, and so never reaches the cache.
     const pages = [...this.#cached];
     this.#cached = pages;
-    const isLatestCall = () => pages === this.#cached;
-    while (isLatestCall() && pages.length < this.#length) {
-      const last = pages.at(-1);
-      if (last && !last.next) break;
-      const page = await this.#readPage(last?.next ?? undefined);
-      this.#noteRows(page, pages.length);
+    const isSuperseded = () => this.#cached !== pages;
+    while (!isSuperseded() && pages.length < this.#wantedCount) {
+      const lastPage = pages.at(-1);
+      if (lastPage && !lastPage.next) break;
+      const page = await this.#fetchPage(lastPage?.next ?? undefined);
+      this.#rememberRows(page, pages.length);
       pages.push(page);
     }
-    // A row that has moved between two readings is on two pages.
-    const items = new Map(pages.flatMap((page) => page.items).map((item) => [idOf(item) ?? item, item]));
-    return { items: [...items.values()], pageCount: pages.length, hasMore: Boolean(pages.at(-1)?.next) };
+    return { items: uniqueRows(pages), pageCount: pages.length, hasMore: Boolean(pages.at(-1)?.next) };
   }
 
-  /** @param {number} pageCount */
-  extendTo(pageCount) {
-    this.#length = pageCount;
+  /**
+   * Sets how many pages `read` returns.
+   * @param {number} pageCount
+   */
+  setPageCount(pageCount) {
+    this.#wantedCount = pageCount;
   }
 
   invalidateAll() {
@@ -57,23 +79,27 @@ export class Pages {
   }
 
   /**
-   * Invalidates the page of a changed row, or the first page if the row is unknown.
-   * The list then ends with that page, since the change may have shifted the later ones.
+   * Invalidates the page of a changed row, or the first page if the row is unknown. The later pages are dropped from the
+   * list, since the change may have shifted their rows. For example, if a row on page 2 of 4 has changed, the next `read`
+   * keeps page 1, fetches page 2, and ends there.
    * @param {string} [rowId]
    */
   invalidateFrom(rowId) {
-    const index = Math.min(this.#pageOfRow.get(rowId) ?? 0, this.#length - 1);
-    this.#cached = this.#cached.slice(0, index);
-    this.#length = index + 1;
+    const knownIndex = this.#pageOfRow.get(rowId) ?? 0;
+    // An earlier change may already have cut the list short of the row's page.
+    const pageIndex = Math.min(knownIndex, this.#wantedCount - 1);
+    this.#cached = this.#cached.slice(0, pageIndex);
+    this.#wantedCount = pageIndex + 1;
   }
 
   /**
    * @param {Page<T>} page
-   * @param {number} index
+   * @param {number} pageIndex
    */
-  #noteRows({ items }, index) {
-    for (const id of items.map(idOf).filter(Boolean)) {
-      this.#pageOfRow.set(id, Math.min(index, this.#pageOfRow.get(id) ?? index));
+  #rememberRows(page, pageIndex) {
+    for (const id of page.items.map(idOf).filter(Boolean)) {
+      const knownIndex = this.#pageOfRow.get(id) ?? pageIndex;
+      this.#pageOfRow.set(id, Math.min(pageIndex, knownIndex));
     }
   }
 }
@@ -83,15 +109,15 @@ export class Pages {
  * With `minRows` 5, pages of 3, 1 and 4 rows become one page of 8.
  * @template T
  * @param {number} minRows Only the last page has fewer.
- * @param {(cursor: string | undefined) => Promise<Page<T>>} readPage
+ * @param {(cursor: string | undefined) => Promise<Page<T>>} fetchPage
  * @returns {(cursor: string | undefined) => Promise<Page<T>>}
  */
-export function joinShortPages(minRows, readPage) {
+export function joinShortPages(minRows, fetchPage) {
   return async (cursor) => {
-    let page = await readPage(cursor);
+    let page = await fetchPage(cursor);
     const items = [...page.items];
     while (page.next && items.length < minRows) {
-      page = await readPage(page.next);
+      page = await fetchPage(page.next);
       items.push(...page.items);
     }
     return { items, next: page.next ?? null };

@@ -13,7 +13,7 @@ const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 40;
 
 /**
- * `search` is first called with an empty text. It can return null, if it needs more letters. `none` explains no hits.
+ * `search` is first called with an empty text. It can return null, if it needs more letters. `none` is the text for no hits.
  * @template T
  * @param {{title: string, label: string, search: (text: string) => Promise<T[] | null>, name: (hit: T) => Content, description?: (hit: T) => Content, none?: string | undefined}} options
  * @returns {Promise<T | undefined>}
@@ -24,11 +24,11 @@ export function openPicker({ title, label, search, name, description, none }) {
   let latest = "";
   let timer = 0;
   const find = async (/** @type {string} */ text) => {
-    const outcome = await search(text).then(
+    const found = await search(text).then(
       (hits) => ({ hits }),
       (error) => ({ error }),
     );
-    if (text === latest) result = outcome;
+    if (text === latest) result = found;
     rerender();
   };
   const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
@@ -71,7 +71,7 @@ export const pickUnit = (title, top) =>
   openPicker({
     title,
     label: t("picker.unit"),
-    search: async (search) => (await get("/access/unit-tree", { query: { below: top.code, search } })).items,
+    search: async (text) => (await get("/access/unit-tree", { query: { below: top.code, search: text } })).items,
     name: (unit) => unit.name,
     description: (unit) => [t(`unit.${unit.kind}`), unit.parent_name].filter(Boolean).join(", "),
   });

@@ -1,6 +1,15 @@
-/** A screen's data. Each part loads and fails by itself, so a service that is down blanks only its own part. */
+/**
+ * A resource is data that a screen fetches, together with its state: loading, loaded or failed. Each resource loads and
+ * fails by itself, so a service that is down blanks only its own part of the screen.
+ *
+ *     const topics = createResource(() => getAll("/campaign/topics", {}));
+ *     return () => renderResource(topics, renderTopics);
+ *
+ * A change is something that the user has saved, with a form or a button. After each one, `mutation.js` calls
+ * `refetchChanged`, so that the screen shows the new state. Every link loads a new page, so a resource needs no cleanup.
+ */
 
-import { whenAnswered } from "../api/client.js";
+import { whenReadsAnswered } from "../api/client.js";
 import { isAboutSession, ServiceUnavailableError } from "../api/requests.js";
 import { leaveEndedSession } from "../api/session.js";
 import { t } from "../texts/common/index.js";
@@ -8,7 +17,7 @@ import { describeError } from "./errors.js";
 import { html, nothing } from "./html.js";
 /** @import { Content } from "../types.js" */
 /** @import { Page } from "./pages.js" */
-import { Pages } from "./pages.js";
+import { PageCache } from "./pages.js";
 import { rerender } from "./render.js";
 
 const RETRY_MS = 10_000;
@@ -17,122 +26,149 @@ const MAX_WAIT_MS = 3000;
 /**
  * @template T
  * @typedef {object} Resource
- * @property {T | undefined} value
- * @property {unknown} error
- * @property {() => Promise<void>} refetch
- * @property {(rowId?: string) => Promise<void>} refetchChanged
+ * @property {T | undefined} value Undefined until it has loaded, and after a failure other than an outage.
+ * @property {unknown} error Why the latest attempt failed, or null.
+ * @property {() => Promise<void>} refetch Fetches all of the data again. A failure sets `error`, and is not thrown.
+ * @property {(rowId?: string) => Promise<void>} refetchChanged Fetches what a change may have affected. That is the same
+ *   as `refetch`, except in a paged list. `rowId` is the id of the changed row, if it is known.
  */
-
-/** @type {Resource<unknown>[]} */
-const resources = [];
 
 /**
- * Starts to load something, and rerenders when it has arrived. It is loaded again after every change.
+ * The resources that are fetched again after a change.
+ * @type {Resource<unknown>[]}
+ */
+const screenResources = [];
+
+/**
+ * Starts to fetch something, and rerenders when it has arrived. It is fetched again after every change.
  * While its service is unreachable, it keeps its last value and tries again.
  * @template T
- * @param {() => Promise<T>} read
+ * @param {() => Promise<T>} fetchValue
  * @returns {Resource<T>}
  */
-export function createResource(read) {
-  let latest = 0;
-  let retry = 0;
+export function createResource(fetchValue) {
+  const resource = createStaticResource(fetchValue);
+  screenResources.push(resource);
+  return resource;
+}
+
+/**
+ * As `createResource`, but it is not fetched again after changes. Use it in a dialog, whose data is useless once it has closed.
+ * @template T
+ * @param {() => Promise<T>} fetchValue
+ * @returns {Resource<T>}
+ */
+export function createStaticResource(fetchValue) {
+  let latestAttempt = 0;
+  let retryTimer = 0;
   /** @type {Resource<T>} */
   const resource = { value: undefined, error: null, refetch, refetchChanged: refetch };
 
   async function refetch() {
-    clearTimeout(retry);
-    const attempt = ++latest;
-    const [result] = await Promise.allSettled([Promise.resolve().then(read)]);
-    if (attempt !== latest) return;
+    clearTimeout(retryTimer);
+    const attempt = ++latestAttempt;
+    // Calling `fetchValue` from a promise also catches what it throws before its first `await`.
+    const [result] = await Promise.allSettled([Promise.resolve().then(fetchValue)]);
+    if (attempt !== latestAttempt) return;
     resource.error = result.status === "rejected" ? result.reason : null;
-    if (resource.error instanceof ServiceUnavailableError) retry = setTimeout(refetch, RETRY_MS);
+    if (resource.error instanceof ServiceUnavailableError) retryTimer = setTimeout(refetch, RETRY_MS);
     else resource.value = result.status === "fulfilled" ? result.value : undefined;
-    if (isAboutSession(resource.error, "unauthorized")) leaveEndedSession();
+    const hasSessionEnded = isAboutSession(resource.error, "unauthorized");
+    if (hasSessionEnded) leaveEndedSession();
     rerender();
   }
 
-  resources.push(resource);
   refetch();
   return resource;
 }
 
 /**
- * As `createResource`, but it is not loaded again after changes. Use it in a dialog, whose data is useless once it has closed.
- * @template T
- * @param {() => Promise<T>} read
- */
-export function createStaticResource(read) {
-  const resource = createResource(read);
-  // `createResource` has just added it to the resources that a change reloads.
-  resources.pop();
-  return resource;
-}
-
-/**
- * As `createResource`, for a list that can have thousands of items. `loadMore` adds the next page, and is null after the last.
- * A change reads one page: that of its result's `rowId`, or else the first.
+ * As `createResource`, for a list that can have thousands of rows. It starts with one page. The value's `loadMore` adds
+ * the next page, and is null after the last.
+ *
+ * After a change, only the page with the changed row is fetched again. The earlier pages are kept, and the later ones
+ * are dropped. If the row is not known, the list returns to its first page.
  * @template {object} T
- * @param {(cursor: string | undefined) => Promise<Page<T>>} readPage
- * @param {{movesChangedRowsUp?: boolean}} options Such a list returns to its first page after every change.
+ * @param {(cursor: string | undefined) => Promise<Page<T>>} fetchPage
+ * @param {object} options
+ * @param {boolean} [options.movesChangedRowsUp] Set it if a change can move a row to an earlier page. No page can then
+ *   be kept, so the list returns to its first page after every change.
  * @returns {Resource<{items: T[], loadMore: (() => Promise<void>) | null}>}
  */
-export function createPagedResource(readPage, { movesChangedRowsUp = false } = {}) {
-  const pages = new Pages(readPage);
+export function createPagedResource(fetchPage, { movesChangedRowsUp = false } = {}) {
+  const cache = new PageCache(fetchPage);
   const resource = createResource(async () => {
-    const { items, pageCount, hasMore } = await pages.read();
+    const { items, pageCount, hasMore } = await cache.read();
     return { items, loadMore: hasMore ? () => extendTo(pageCount + 1) : null };
   });
-  const readMissing = resource.refetch;
+  // The plain `refetch` reads through the cache, so the two methods that are replaced below invalidate it first.
+  const fetchUncachedPages = resource.refetch;
 
-  /** @type {(pageCount: number) => Promise<void>} */
+  /**
+   * @param {number} pageCount
+   * @returns {Promise<void>}
+   */
   function extendTo(pageCount) {
-    pages.extendTo(pageCount);
-    return readMissing();
+    cache.setPageCount(pageCount);
+    return fetchUncachedPages();
   }
 
   resource.refetch = () => {
-    pages.invalidateAll();
-    return readMissing();
+    cache.invalidateAll();
+    return fetchUncachedPages();
   };
   resource.refetchChanged = (rowId) => {
-    pages.invalidateFrom(movesChangedRowsUp ? undefined : rowId);
-    return readMissing();
+    cache.invalidateFrom(movesChangedRowsUp ? undefined : rowId);
+    return fetchUncachedPages();
   };
   return resource;
 }
 
 /**
- * Waits only briefly, so that a service that hangs does not hold up the others.
- * @param {Promise<unknown>[]} loads
+ * Waits for all the promises, but at most `MAX_WAIT_MS`, so that a service that hangs does not hold up the page.
+ * @param {Promise<unknown>[]} promises
  */
-const waitFor = (loads) =>
-  Promise.race([Promise.all(loads), new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS))]);
-
-/** Waits briefly for the answers to the screen's first requests, but not for the requests that follow from them. */
-export async function afterFirstAnswers() {
-  // A request leaves just after the call to `createResource`.
-  await new Promise((resume) => setTimeout(resume));
-  await waitFor([whenAnswered()]);
+function waitBriefly(promises) {
+  const timeout = new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS));
+  return Promise.race([Promise.all(promises), timeout]);
 }
 
-/** Loads the screen's data again, and waits briefly for it. */
-export const refetchAll = () => waitFor(resources.map((resource) => resource.refetch()));
-
 /**
- * As `refetchAll`, after a change. A paged list reads only one page.
- * @param {string} [rowId]
+ * Waits briefly for the responses to the screen's first requests, but not for the requests that follow from them.
+ * The menu waits for this before it fetches its counts, so that they do not compete with the screen's own data.
  */
-export const refetchChanged = (rowId) => waitFor(resources.map((resource) => resource.refetchChanged(rowId)));
+export async function afterFirstResponses() {
+  // A resource's request is sent just after the call to `createResource`, so let that happen first.
+  await new Promise((resume) => setTimeout(resume));
+  await waitBriefly([whenReadsAnswered()]);
+}
+
+/** Fetches all of the screen's data again, and waits briefly for it. */
+export const refetchAll = () => waitBriefly(screenResources.map((resource) => resource.refetch()));
 
 /**
- * Shows a resource's value, or that it is loading, or why it failed.
+ * As `refetchAll`, after a change. A paged list fetches only one page.
+ * @param {string} [rowId] The id of the changed row.
+ */
+export const refetchChanged = (rowId) => waitBriefly(screenResources.map((resource) => resource.refetchChanged(rowId)));
+
+/** @param {Resource<unknown>} resource */
+function renderFailure({ value, error }) {
+  if (!error) return nothing;
+  const showsOldValue = value !== undefined;
+  const sentence = showsOldValue ? t("error.stale") : describeError(error);
+  return html`<p class="ds-alert failure" data-color="warning" role="alert">${sentence}</p>`;
+}
+
+/**
+ * Shows a resource's value, or that it is loading, or why it failed. During an outage, the last value stays, below a
+ * warning that it may be out of date.
  * @template T
  * @param {Resource<T>} resource
- * @param {(value: T) => Content} view
+ * @param {(value: T) => Content} renderValue
  */
-export function renderResource({ value, error }, view) {
-  const sentence = error && (value === undefined ? describeError(error) : t("error.stale"));
-  const failure = error ? html`<p class="ds-alert failure" data-color="warning" role="alert">${sentence}</p>` : nothing;
-  const waiting = error ? nothing : html`<p class="loading" role="status">${t("shell.loading")}</p>`;
-  return html`${failure}${value === undefined ? waiting : view(value)}`;
+export function renderResource(resource, renderValue) {
+  const { value, error } = resource;
+  const placeholder = error ? nothing : html`<p class="loading" role="status">${t("shell.loading")}</p>`;
+  return html`${renderFailure(resource)}${value === undefined ? placeholder : renderValue(value)}`;
 }

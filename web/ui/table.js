@@ -12,7 +12,7 @@ const PAGE_ROWS = 50;
 const SHORT_ROWS = 20;
 const MIN_ROWS_FOR_SORT_MENU = 6;
 /** The most rows that the server's last page is expected to add. */
-const MAX_LAST_PAGE_ROWS = PAGE_ROWS * 4;
+const LAST_PAGE_ALLOWANCE_ROWS = PAGE_ROWS * 4;
 
 /**
  * The first column names the row. A column without a label holds the row's buttons.
@@ -42,7 +42,7 @@ export class Table {
   #isAscending = true;
 
   /**
-   * With `checkboxLabel`, rows can be selected. It returns the label of a row's checkbox, or null to leave the box out.
+   * With `checkboxLabel`, rows can be selected. It returns the row's name for its checkbox's label, or null to leave the box out.
    * @param {{label: string, key: (row: Row) => string, columns: Column<Row>[], empty: Content, checkboxLabel?: (row: Row) => string | null}} options
    */
   constructor(options) {
@@ -58,7 +58,7 @@ export class Table {
   render(rows, { total, loadMore } = {}) {
     if (loadMore) {
       // The limit applies once the last page has arrived, and must not hide any loaded row then.
-      this.#rowLimit = rows.length + MAX_LAST_PAGE_ROWS;
+      this.#rowLimit = rows.length + LAST_PAGE_ALLOWANCE_ROWS;
       return this.#renderView({ shown: rows, totalRows: total, sortable: [], loadMore });
     }
     if (!rows.length) return html`<div class="no-rows" data-total="0">${this.options.empty}</div>`;
@@ -75,7 +75,7 @@ export class Table {
       <div class="table" data-total=${totalRows ?? nothing}>
         <table class="ds-table" data-color="neutral" aria-label=${label}>
           <thead><tr>
-            ${checkboxLabel ? html`<td class="tick">${this.#checkbox(t("table.select_all"), shown)}</td>` : nothing}
+            ${checkboxLabel ? html`<td class="tick">${this.#renderCheckbox(t("table.select_all"), shown)}</td>` : nothing}
             ${columns.map((column) => this.#renderHeader(column, sortable.includes(column)))}
           </tr></thead>
           <tbody>${repeat(shown, key, (row) => this.#renderRow(row))}</tbody>
@@ -143,7 +143,7 @@ export class Table {
         data-phone=${onPhone ?? nothing}><div>${content}</div></td>`;
     });
     const name = checkboxLabel?.(row) ?? null;
-    const tick = name === null ? nothing : this.#checkbox(t("table.select", { name }), [row]);
+    const tick = name === null ? nothing : this.#renderCheckbox(t("table.select", { name }), [row]);
     return html`<tr tabindex="-1">${checkboxLabel ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;
   }
 
@@ -151,7 +151,7 @@ export class Table {
    * @param {string} label
    * @param {Row[]} rows
    */
-  #checkbox(label, rows) {
+  #renderCheckbox(label, rows) {
     const keys = rows.filter((row) => this.options.checkboxLabel?.(row) !== null).map(this.options.key);
     const isChecked = keys.length > 0 && keys.every((key) => this.selected.has(key));
     const toggle = () => {
@@ -165,28 +165,28 @@ export class Table {
   }
 
   /**
-   * @param {number} shown
+   * @param {number} shownCount
    * @param {number | undefined} total
-   * @param {(() => unknown) | null} [more]
+   * @param {(() => unknown) | null} [loadMore]
    */
-  #renderFooter(shown, total, more) {
+  #renderFooter(shownCount, total, loadMore) {
     const showMore = async (/** @type {MouseEvent} */ event) => {
       // `#renderView` puts the footer right after the table.
       const table = /** @type {Element} */ (event.target).closest(".table-foot")?.previousElementSibling;
       this.#rowLimit += PAGE_ROWS;
-      await more?.();
+      await loadMore?.();
       rerender();
       // The keyboard goes on from the first new row.
-      table?.querySelector("tbody")?.rows[shown]?.focus({ preventScroll: true });
+      table?.querySelector("tbody")?.rows[shownCount]?.focus({ preventScroll: true });
     };
-    if (!more && shown === total)
-      return shown > SHORT_ROWS
-        ? html`<div class="table-foot"><p>${t("table.total", { count: shown })}</p></div>`
+    if (!loadMore && shownCount === total)
+      return shownCount > SHORT_ROWS
+        ? html`<div class="table-foot"><p>${t("table.total", { count: shownCount })}</p></div>`
         : nothing;
     const text =
       total === undefined
-        ? t("table.shown_first", { count: shown })
-        : t("table.shown", { shown: formatNumber(shown), count: total });
+        ? t("table.shown_first", { count: shownCount })
+        : t("table.shown", { shown: formatNumber(shownCount), count: total });
     return html`<div class="table-foot"><p>${text}</p>${button(t("table.more"), showMore, { variant: "tertiary" })}</div>`;
   }
 }

@@ -1,18 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { joinShortPages, Pages } from "../../../web/ui/pages.js";
+import { joinShortPages, PageCache } from "../../../web/ui/pages.js";
 
 /** A list with a row for each letter, two to a page, with keyset cursors. */
 async function openList(letters, pageCount) {
   const server = { letters, cursors: [], respond: async () => {} };
-  const pages = new Pages(async (cursor = "") => {
+  const pages = new PageCache(async (cursor = "") => {
     server.cursors.push(cursor);
     const rest = [...server.letters].filter((letter) => letter > cursor);
     await server.respond();
     return { items: rest.slice(0, 2).map((id) => ({ id })), next: rest.length > 2 ? rest[1] : null };
   });
   const read = async () => (await pages.read()).items.map(({ id }) => id).join("");
-  pages.extendTo(pageCount);
+  pages.setPageCount(pageCount);
   await read();
   server.cursors = [];
   return { server, pages, read };
@@ -20,10 +20,10 @@ async function openList(letters, pageCount) {
 
 test("each further page takes one request", async () => {
   const { server, pages, read } = await openList("abcde", 1);
-  pages.extendTo(2);
+  pages.setPageCount(2);
   assert.equal(await read(), "abcd");
   assert.equal((await pages.read()).hasMore, true);
-  pages.extendTo(3);
+  pages.setPageCount(3);
   assert.equal(await read(), "abcde");
   assert.equal((await pages.read()).hasMore, false);
   assert.deepEqual(server.cursors, ["b", "d"]);
@@ -38,7 +38,7 @@ test("change and undo read only their row's page", async () => {
   pages.invalidateFrom("c");
   assert.equal(await read(), "abcd");
   assert.deepEqual(server.cursors, ["b", "b"]);
-  pages.extendTo(4);
+  pages.setPageCount(4);
   assert.equal(await read(), "abcdefg");
 });
 
@@ -63,7 +63,7 @@ test("refresh reads the shown pages that still exist", async () => {
 test("retry reads only the page that failed", async () => {
   const { server, pages, read } = await openList("abcde", 1);
   server.respond = () => Promise.reject(new Error("down"));
-  pages.extendTo(2);
+  pages.setPageCount(2);
   await assert.rejects(read, /down/);
   server.respond = async () => {};
   assert.equal(await read(), "abcd");
@@ -72,18 +72,18 @@ test("retry reads only the page that failed", async () => {
 
 test("response from before a change is not cached", async () => {
   const { server, pages, read } = await openList("abcde", 1);
-  pages.extendTo(2);
+  pages.setPageCount(2);
   const late = read();
   server.letters = "bde";
   pages.invalidateFrom("a");
   await Promise.all([late, read()]);
-  pages.extendTo(2);
+  pages.setPageCount(2);
   assert.equal(await read(), "bde");
 });
 
 test("row on two pages is shown once, unless it has no id", async () => {
-  const pages = new Pages(async (cursor) => ({ items: [{ id: "a" }, {}], next: cursor ? null : "next" }));
-  pages.extendTo(2);
+  const pages = new PageCache(async (cursor) => ({ items: [{ id: "a" }, {}], next: cursor ? null : "next" }));
+  pages.setPageCount(2);
   assert.deepEqual((await pages.read()).items, [{ id: "a" }, {}, {}]);
 });
 

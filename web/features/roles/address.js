@@ -1,4 +1,4 @@
-/** Where an invitation would go. Whoever changed that address could take the role, so a change stands out. */
+/** The e-mail address to which an invitation would go. Whoever changed it could take the role, so a change stands out. */
 
 import { get } from "../../api/client.js";
 import { addDays, dayOf, formatInstant, today } from "../../texts/formats.js";
@@ -11,7 +11,7 @@ import { t } from "./texts/index.js";
 const RECENT_DAYS = 30;
 
 /** @param {string} member_id */
-export const fetchAddress = (member_id) =>
+export const loadEmailAddress = (member_id) =>
   createStaticResource(() => get("/membership/members/{member_id}/address", { path: { member_id } }));
 
 /** @param {string} text */

@@ -1,9 +1,16 @@
 /**
- * Appoints a member to a role. Membership stores the role, and access then mails an invitation to sign in, if one is needed.
- * If the role has a holder already, `Succession` asks whether the new one replaces them.
+ * The dialog in which a chair appoints a member to a role, such as treasurer, in a unit, such as a branch or a district.
+ *
+ * The organisation's configuration lists the roles, and gives each its responsibilities. A responsibility is a named set
+ * of permissions: `fees`, for example, allows recording payments. A role without any gives no reason to sign in.
+ * A position that is not among these roles, such as auditor, is an elected office, and is recorded on another screen.
+ *
+ * Two back-end services take part. The membership service stores the appointment. The access service learns of it a
+ * moment later, and mails the member an invitation to create a passkey, unless they have one.
  */
 
 /** @import { ApiError } from "../../api/requests.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Holder, NamedUnit } from "./holders.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
@@ -17,101 +24,145 @@ import { pickMember } from "../../ui/pickers.js";
 import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
-import { fetchAddress, renderAddressFacts } from "./address.js";
-import { fetchStates, holderName, placeName, ROLES_PURPOSE } from "./holders.js";
+import { loadEmailAddress, renderAddressFacts } from "./address.js";
+import { fetchSignInStates, holderName, placeName, ROLES_PURPOSE } from "./holders.js";
 import { Succession } from "./succession.js";
 import { t } from "./texts/index.js";
 
-const WAIT_MS = 2500;
-const PAUSE_MS = 250;
+/**
+ * How far the new holder is from signing in:
+ *
+ * - "passkey": they can sign in already.
+ * - "invited": the invitation has been mailed.
+ * - "waiting": the invitation has not been mailed yet.
+ * - "no_address": they have no e-mail address.
+ * - "uninvited": they have no valid invitation, and somebody must send one.
+ *
+ * @typedef {Access["Holder"]["state"]} SignInState
+ */
+
+const SIGN_IN_STATE_TIMEOUT_MS = 2500;
+const POLL_INTERVAL_MS = 250;
 
 /**
- * Finds a member of a unit, and opens the form. `role` is vacant there.
- * @param {NamedUnit} unit
- * @param {string} [role]
+ * The responsibilities that show some members' contact details: keeping the member register, welcoming new members,
+ * trade union work, and preparing elections.
  */
-export async function appoint(unit, role) {
-  const params = { role: roleInSentence(role ?? ""), unit: placeName(unit) };
-  const title = role ? t("roles.appoint_to", params) : t("roles.appoint_somebody");
+const SEEING_CONTACT_DETAILS = ["register", "welcome", "union", "nominations"];
+
+/**
+ * Lets the user search for a member of the unit, and then opens the dialog.
+ * @param {NamedUnit} unit
+ * @param {string} [suggestedRole] The role that is preselected.
+ */
+export async function appoint(unit, suggestedRole) {
+  const params = { role: roleInSentence(suggestedRole ?? ""), unit: placeName(unit) };
+  const title = suggestedRole ? t("roles.appoint_to", params) : t("roles.appoint_somebody");
   const member = await pickMember(title, {
     unit: unit.code,
-    purpose: ROLES_PURPOSE,
+    purpose: ROLES_PURPOSE, // The reason for reading names, which the server logs.
     none: t("roles.nobody_found", params),
   });
-  if (member) await openAppointment(member, unit, role);
+  if (member) await openAppointment(member, unit, suggestedRole);
 }
 
 /**
- * Returns the units in which a member can hold a role: from `top` down to the member's own.
- * @param {NamedUnit} top
- * @param {string} home The code of the member's own unit.
+ * Returns the units in which a member can be appointed, from `topUnit` down to the member's own. For example, if the
+ * top unit is the party, a member in Malmö can get a role in the party, the district Skåne or the branch Malmö.
+ * @param {NamedUnit} topUnit
+ * @param {string} memberUnitCode
  */
-async function fetchEligibleUnits(top, home) {
-  const path = [home, ...(await getUnit(home)).ancestors];
-  const below = path.slice(0, path.indexOf(top.code)).reverse();
-  return [top, ...(await Promise.all(below.map(getUnit)))];
+async function fetchEligibleUnits(topUnit, memberUnitCode) {
+  const { ancestors } = await getUnit(memberUnitCode);
+  const codesUpwards = [memberUnitCode, ...ancestors];
+  const codesBelowTop = codesUpwards.slice(0, codesUpwards.indexOf(topUnit.code));
+  const unitsDownwards = await Promise.all(codesBelowTop.reverse().map(getUnit));
+  return [topUnit, ...unitsDownwards];
 }
 
 /**
+ * Opens the dialog for a member who has been chosen already.
  * @param {{id: string, unit: string, contact: {name?: string | null}}} member
- * @param {NamedUnit} top The highest unit that can be chosen.
- * @param {string | undefined} suggestedRole
+ * @param {NamedUnit} topUnit The highest unit that can be chosen. The member belongs to it, or to a unit below it.
+ * @param {string | undefined} suggestedRole The role that is preselected.
  */
-export function openAppointment(member, top, suggestedRole) {
-  const id = newId();
+export function openAppointment(member, topUnit, suggestedRole) {
+  const appointmentId = newId();
   const name = member.contact.name ?? t("roles.hidden_name");
-  const email = fetchAddress(member.id); // A resource that starts to load.
-  const eligibleUnits = createStaticResource(() => fetchEligibleUnits(top, member.unit));
+  const email = loadEmailAddress(member.id);
+  const eligibleUnits = createStaticResource(() => fetchEligibleUnits(topUnit, member.unit));
   let role = suggestedRole;
-  let unit = top;
-  // A `Succession` loads the present holders of one role in one unit, so each choice needs a new one.
-  const newSuccession = () => (role ? new Succession(member.id, role, unit) : null);
-  let succession = newSuccession();
+  let unit = topUnit;
+  // If somebody holds the role already, a `Succession` asks whether the member replaces them. It loads the holders of
+  // one role in one unit, so each choice of role or unit needs a new one.
+  const createSuccession = () => (role ? new Succession(member.id, role, unit) : null);
+  let succession = createSuccession();
+
   /** @param {string} value */
-  const chooseRole = (value) => {
+  function chooseRole(value) {
     role = ROLES.find((knownRole) => knownRole === value);
-    succession = newSuccession();
+    succession = createSuccession();
     rerender();
-  };
+  }
+
   /** @param {string} code */
-  const chooseUnit = (code) => {
-    unit = eligibleUnits.value?.find((eligibleUnit) => eligibleUnit.code === code) ?? top;
-    succession = newSuccession();
+  function chooseUnit(code) {
+    unit = eligibleUnits.value?.find((eligibleUnit) => eligibleUnit.code === code) ?? topUnit;
+    succession = createSuccession();
     rerender();
-  };
-  const roles = [{ value: "", label: "–" }, ...ROLES.map((value) => ({ value, label: roleTitle(value) }))];
+  }
+
+  const roleChoices = [{ value: "", label: "–" }, ...ROLES.map((value) => ({ value, label: roleTitle(value) }))];
   const electedOfficeHint = html`${t("roles.other_titles")} <a href=${buildUrl("/roles/nominations")}>${t("nominations.elect")}</a>`;
-  // A role without responsibilities needs no sign-in, so its holder's e-mail address does not matter.
-  const needsEmail = () => !role || responsibilitiesOf(role).length > 0;
-  const units = () => (eligibleUnits.value ?? [top]).map(({ code, name }) => ({ value: code, label: name }));
+
+  /** @param {Fields} fields */
+  function renderFields(fields) {
+    // A user who has not chosen a role may be looking in vain for an elected office.
+    const hint = role ? null : electedOfficeHint;
+    const unitChoices = (eligibleUnits.value ?? [topUnit]).map(({ code, name }) => ({ value: code, label: name }));
+    const rights = role ? html`<p class="text-panel">${describeRights(name, role, unit)}</p>` : nothing;
+    const mayNeedInvitation = !role || responsibilitiesOf(role).length > 0;
+    return html`
+      ${fields.select("role", t("roles.role"), roleChoices, { value: role, hint, onChange: chooseRole })}
+      ${fields.select("unit", t("roles.unit"), unitChoices, { value: unit.code, onChange: chooseUnit })}
+      ${succession?.render(fields)}
+      ${fields.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
+      <div aria-live="polite">${rights}</div>
+      ${mayNeedInvitation ? renderResource(email, renderAddressFacts) : nothing}`;
+  }
+
+  /** @param {Values} values */
+  async function save(values) {
+    if (!role) return undefined;
+    const appointment = {
+      id: appointmentId,
+      member_id: member.id,
+      role: /** @type {Membership["RoleRequest"]["role"]} */ (role),
+      unit: unit.code,
+      started_on: today(),
+      mandate_until: values.optional("mandate_until"), // The last day of the term of office.
+    };
+    const storeAppointment = () => post("/membership/roles", { body: appointment });
+    // This calls `storeAppointment`, and ends the role of the holder whom the user chose to replace, if any.
+    const predecessor = await succession?.save(values, storeAppointment);
+    // A user who has replaced themselves may have lost access to the current screen.
+    if (predecessor && isSelf(predecessor.member_id)) return navigateWithToast("/", t("roles.handed_over"));
+    return buildToast(appointment, { name, unit, sharesEmail: email.value?.is_shared, predecessor });
+  }
+
   return openFormDialog({
     title: t("roles.appoint_title", { name }),
     submitLabel: t("roles.appoint"),
-    fields: (f) => html`
-      ${f.select("role", t("roles.role"), roles, { value: role, hint: role ? null : electedOfficeHint, onChange: chooseRole })}
-      ${f.select("unit", t("roles.unit"), units(), { value: unit.code, onChange: chooseUnit })}
-      ${succession?.render(f)}
-      ${f.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
-      <div aria-live="polite">${role ? html`<p class="text-panel">${describeRights(name, role, unit)}</p>` : nothing}</div>
-      ${needsEmail() ? renderResource(email, renderAddressFacts) : nothing}`,
-    formatError: (error) => explainRefusal(error, role),
-    save: async (values) => {
-      if (!role) return undefined;
-      const known = /** @type {Membership["RoleRequest"]["role"]} */ (role);
-      const term = { started_on: today(), mandate_until: values.optional("mandate_until") };
-      const body = { id, member_id: member.id, role: known, unit: unit.code, ...term };
-      const createRole = () => post("/membership/roles", { body });
-      // This calls `createRole`, and ends the role of the holder who is replaced, if any.
-      const replaced = await succession?.save(values, createRole);
-      if (replaced && isSelf(replaced.member_id)) return navigateWithToast("/", t("roles.handed_over"));
-      return awaitOutcome(body, { name, unit, isShared: email.value?.is_shared, replaced });
-    },
+    fields: renderFields,
+    formatError: (error) => formatRefusal(error, role),
+    save,
   });
 }
 
 /**
- * The sentences follow the scopes in infra/domain/organisation/role_scopes.py.
- * @param {string} name
+ * Says what the member will be allowed to do, with one sentence for each of the role's responsibilities.
+ * The sentences must agree with the permissions in infra/domain/organisation/role_scopes.py.
+ * @param {string} name The member's name.
  * @param {string} role
  * @param {NamedUnit} unit
  */
@@ -119,56 +170,65 @@ function describeRights(name, role, unit) {
   const responsibilities = responsibilitiesOf(role);
   const params = { name, unit: placeName(unit) };
   if (!responsibilities.length) return t("roles.rights.none", params);
-  if (isLeader(role))
+  // A leader, such as the chair, may do everything, so one sentence is enough.
+  if (isLeader(role)) {
     return t(unit.code === PARTY ? "roles.rights.party_leadership" : "roles.rights.leadership", params);
+  }
   // The sentence for "campaigns" already mentions activities.
-  const shown = responsibilities.filter(
-    (responsibility) => responsibility !== "activities" || !responsibilities.includes("campaigns"),
-  );
-  const seesContacts = responsibilities.some((responsibility) =>
-    ["register", "welcome", "union", "nominations"].includes(responsibility),
-  );
-  return [
-    ...shown.map((responsibility) => t(`roles.rights.${responsibility}`, params)),
-    seesContacts ? "" : t("roles.rights.no_contacts", params),
-  ].join(" ");
+  const described = responsibilities.includes("campaigns")
+    ? responsibilities.filter((responsibility) => responsibility !== "activities")
+    : responsibilities;
+  const sentences = described.map((responsibility) => t(`roles.rights.${responsibility}`, params));
+  const seesContactDetails = responsibilities.some((responsibility) => SEEING_CONTACT_DETAILS.includes(responsibility));
+  const limitation = seesContactDetails ? "" : t("roles.rights.no_contacts", params);
+  return [...sentences, limitation].join(" ");
 }
 
 /**
+ * Returns the message for a refused appointment, or undefined to use the general one.
  * @param {ApiError} error
  * @param {string | undefined} role
  */
-function explainRefusal({ code, errors }, role) {
+function formatRefusal({ code, errors }, role) {
   if (errors.member_id) return t("roles.refused.not_member");
-  return code === "role_taken" && role ? t("roles.refused.taken", { role: roleInSentence(role) }) : undefined;
+  if (code === "role_taken" && role) return t("roles.refused.taken", { role: roleInSentence(role) });
+  return undefined;
 }
 
 /**
- * Returns the toast: who was appointed, and how they will sign in, for which it waits briefly.
- * @param {{id: string, role: string}} heldRole
- * @param {{name: string, unit: NamedUnit, isShared: boolean | undefined, replaced: Holder | undefined}} about
+ * Returns the toast, which says who was appointed and how they will sign in.
+ * @param {{id: string, role: string}} appointment
+ * @param {object} details
+ * @param {string} details.name The member's name.
+ * @param {NamedUnit} details.unit
+ * @param {boolean | undefined} details.sharesEmail Whether another member has the same e-mail address.
+ * @param {Holder | undefined} details.predecessor
  */
-async function awaitOutcome({ id, role }, { name, unit, isShared, replaced }) {
+async function buildToast({ id, role }, { name, unit, sharesEmail, predecessor }) {
   const params = { name, role: roleInSentence(role), unit: placeName(unit) };
-  const successMessage = replaced
-    ? t("roles.succeeded", { ...params, other: holderName(replaced) })
+  const announcement = predecessor
+    ? t("roles.appointed_after", { ...params, other: holderName(predecessor) })
     : t("roles.appointed", params);
-  if (!responsibilitiesOf(role).length) return { successMessage };
+  if (!responsibilitiesOf(role).length) return { successMessage: announcement };
   const state = await waitForSignInState(id, unit.code);
-  // Somebody who shares an e-mail address needs one of their own to sign in, unless they have a passkey already.
-  const next = isShared && state !== "passkey" ? "shared" : state;
-  return { successMessage: `${successMessage} ${t(`roles.next.${next}`)}` };
+  // No invitation is sent to a shared e-mail address, because the other member could use it.
+  const needsOwnEmail = sharesEmail && state !== "passkey";
+  const nextStep = t(needsOwnEmail ? "roles.next.shared" : `roles.next.${state}`);
+  return { successMessage: `${announcement} ${nextStep}` };
 }
 
 /**
- * Waits until access knows of the role. Returns the holder's state there, such as "uninvited", or "waiting" if that takes long.
- * @param {string} id
- * @param {string} unit
+ * Polls until the access service has learnt of the appointment. Returns "waiting" if that takes too long.
+ * @param {string} appointmentId
+ * @param {string} unitCode
+ * @returns {Promise<SignInState>}
  */
-async function waitForSignInState(id, unit) {
-  for (const deadline = performance.now() + WAIT_MS; performance.now() < deadline; ) {
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-    const state = (await fetchStates(unit).catch(() => null))?.get(id)?.state;
+async function waitForSignInState(appointmentId, unitCode) {
+  const deadline = performance.now() + SIGN_IN_STATE_TIMEOUT_MS;
+  while (performance.now() < deadline) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+    const signInStates = await fetchSignInStates(unitCode).catch(() => null);
+    const state = signInStates?.get(appointmentId)?.state;
     if (state) return state;
   }
   return "waiting";

@@ -1,4 +1,15 @@
-/** Who holds the roles, and whether they can sign in. */
+/**
+ * Fetches who holds the roles in a unit, such as a branch or a district, for the screens on which a chair manages them.
+ *
+ * The API calls three things a role:
+ *
+ * - One of the `ROLES` in the organisation's configuration (`programme`), such as chair or treasurer. It has no `title`.
+ * - An elected office, such as auditor. Its `role` is "elected_office", and its `title` names it. Its `sphere` is "party"
+ *   if it is on the unit's board, and otherwise "off_board" or "public".
+ * - A task, which is a small voluntary job such as making coffee. This module leaves tasks out.
+ *
+ * A leader is a role that may appoint others. `FIRST_LEADER` is the first such role in the configuration: the chair.
+ */
 
 /** @import { Unit } from "../../types.js" */
 import { getAll } from "../../api/client.js";
@@ -9,92 +20,109 @@ import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, isLeader, ROLES, roleTitle } from "../../texts/roles.js";
 import { storedText } from "../../texts/stored/index.js";
 
-/** @typedef {Membership["ListedRole"]} Holder */
+/**
+ * One member's appointment to one role. Its `id` is the appointment's, and `member_id` is the person's.
+ * @typedef {Membership["ListedRole"]} Holder
+ */
+
 /** @typedef {Pick<Unit, "code" | "name">} NamedUnit */
+
 /**
  * A role in a unit. Without a holder, it is vacant.
  * @typedef {{role: string, unit: NamedUnit, holder?: Holder}} Seat
  */
 
+/** The server includes people's names only if a request states its purpose, which is logged. */
 export const ROLES_PURPOSE = storedText("purpose.roles");
 
 /** @param {Seat} seat */
 export const seatTitle = ({ role, holder }) => holder?.title ?? roleTitle(role);
 
 /** @param {Seat} seat */
-export const isBoardSeat = ({ role, holder }) => programme.roles[role]?.board ?? holder?.sphere === "party";
+export function isBoardSeat({ role, holder }) {
+  const isOfficeOnBoard = holder?.sphere === "party";
+  return programme.roles[role]?.board ?? isOfficeOnBoard;
+}
 
 /**
- * A member of another unit has no name here.
+ * Returns the holder's name, or a placeholder if the server withheld it, as it does for a member of another unit.
  * @param {Holder} holder
  */
 export const holderName = ({ contact }) => contact?.name ?? t("roles.hidden_name");
 
 /**
- * Returns the unit's own roles, or the chairs of the units directly below. Only a purpose reads names.
- * @param {"own" | "children"} level
- * @param {{unit: string, open: boolean}} filter
- * @param {{purpose?: string}} extras
- */
-export function fetchHolders(level, filter, extras = {}) {
-  const query = level === "own" ? { own: true, tasks: false } : { children: true, leaders: true };
-  return getAll("/membership/roles", { query: { ...filter, ...query }, ...extras });
-}
-
-/**
- * @param {string} role
- * @param {NamedUnit} unit
- * @param {Holder[]} holders
- * @returns {Seat[]}
- */
-function seatsOf(role, unit, holders) {
-  const held = holders.filter((holder) => holder.role === role && holder.unit === unit.code);
-  held.sort((a, b) => compareTexts(holderName(a), holderName(b)));
-  return held.length ? held.map((holder) => ({ role, unit, holder })) : [{ role, unit }];
-}
-
-/**
- * Returns the unit's roles, and then the other titles that it has elected people to.
- * @param {NamedUnit} unit
- */
-export async function fetchOwnSeats(unit) {
-  const holders = await fetchHolders("own", { unit: unit.code, open: true }, { purpose: ROLES_PURPOSE });
-  const roles = ROLES.flatMap((role) => seatsOf(role, unit, holders));
-  const titles = holders.filter((holder) => holder.title);
-  titles.sort((a, b) => compareTexts(a.title ?? "", b.title ?? ""));
-  return [...roles, ...titles.map((holder) => ({ role: holder.role, unit, holder }))];
-}
-
-/** @param {string} unit */
-export async function fetchChairSeats(unit) {
-  const [children, holders] = await Promise.all([
-    getAll("/membership/units", { query: { parent: unit } }),
-    fetchHolders("children", { unit, open: true }, { purpose: ROLES_PURPOSE }),
-  ]);
-  // The members of a side organisation belong to its clubs, which are below the branches.
-  const places = children.filter((child) => child.open && child.kind !== "side_organisation");
-  places.sort((a, b) => compareTexts(a.name, b.name));
-  const others = ROLES.filter((role) => isLeader(role) && role !== FIRST_LEADER);
-  return places.flatMap((place) => [
-    ...seatsOf(FIRST_LEADER, place, holders),
-    ...others.flatMap((role) => seatsOf(role, place, holders)).filter(({ holder }) => holder),
-  ]);
-}
-
-/**
- * A unit's name inside a sentence.
+ * Returns a unit's name as it is written inside a sentence.
  * @param {NamedUnit} unit
  */
 export const placeName = ({ code, name }) => (code === PARTY ? t("roles.party") : name);
 
 /**
- * Returns, by role, how a unit's holders and the chairs directly below can sign in.
- * @param {string} unit
+ * Returns the appointments that have not ended.
+ * @param {string} unitCode
+ * @param {{own: true, tasks: false} | {children: true, leaders: true}} filter `own` selects the unit itself, and
+ *   `children` the units directly below it.
  */
-export async function fetchStates(unit) {
-  const lists = await Promise.all([
-    getAll("/access/holders", { query: { unit, own: true } }),
-    getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
+const fetchCurrentHolders = (unitCode, filter) =>
+  getAll("/membership/roles", { query: { unit: unitCode, open: true, ...filter }, purpose: ROLES_PURPOSE });
+
+/**
+ * Returns a seat for each holder of the role in the unit, or one vacant seat if there is no holder.
+ * @param {string} role
+ * @param {NamedUnit} unit
+ * @param {Holder[]} allHolders
+ * @returns {Seat[]}
+ */
+function seatsOf(role, unit, allHolders) {
+  const holders = allHolders.filter((holder) => holder.role === role && holder.unit === unit.code);
+  if (!holders.length) return [{ role, unit }];
+  holders.sort((a, b) => compareTexts(holderName(a), holderName(b)));
+  return holders.map((holder) => ({ role, unit, holder }));
+}
+
+/**
+ * Returns the seats of the unit itself: first those of the configured roles, and then its elected offices.
+ * @param {NamedUnit} unit
+ */
+export async function fetchOwnSeats(unit) {
+  const holders = await fetchCurrentHolders(unit.code, { own: true, tasks: false });
+  const roleSeats = ROLES.flatMap((role) => seatsOf(role, unit, holders));
+  const officeHolders = holders.filter((holder) => holder.title);
+  officeHolders.sort((a, b) => compareTexts(a.title ?? "", b.title ?? ""));
+  const officeSeats = officeHolders.map((holder) => ({ role: holder.role, unit, holder }));
+  return [...roleSeats, ...officeSeats];
+}
+
+/**
+ * Returns the leaders' seats in the units directly below a unit. Every unit needs a chair, so a chair's seat is listed
+ * even if it is vacant. Any other leader's seat is listed only if somebody holds it.
+ * @param {string} unitCode
+ */
+export async function fetchChairSeats(unitCode) {
+  const [childUnits, holders] = await Promise.all([
+    getAll("/membership/units", { query: { parent: unitCode } }),
+    fetchCurrentHolders(unitCode, { children: true, leaders: true }),
   ]);
-  return new Map(lists.flat().map((holder) => [holder.role_id, holder]));
+  // A unit is `open` until it is closed down. A side organisation, such as the youth league, has no members whom one
+  // could appoint, because they belong to its local clubs, which lie below the branches.
+  const listedUnits = childUnits.filter((childUnit) => childUnit.open && childUnit.kind !== "side_organisation");
+  listedUnits.sort((a, b) => compareTexts(a.name, b.name));
+  const otherLeaderRoles = ROLES.filter((role) => isLeader(role) && role !== FIRST_LEADER);
+  return listedUnits.flatMap((unit) => {
+    const chairSeats = seatsOf(FIRST_LEADER, unit, holders);
+    const otherSeats = otherLeaderRoles.flatMap((role) => seatsOf(role, unit, holders));
+    return [...chairSeats, ...otherSeats.filter((seat) => seat.holder)];
+  });
+}
+
+/**
+ * Returns whether the unit's own holders, and the leaders directly below it, can sign in or have been invited to.
+ * @param {string} unitCode
+ * @returns {Promise<Map<string, Access["Holder"]>>} The key is the appointment's id.
+ */
+export async function fetchSignInStates(unitCode) {
+  const lists = await Promise.all([
+    getAll("/access/holders", { query: { unit: unitCode, own: true } }),
+    getAll("/access/holders", { query: { unit: unitCode, children: true, leaders: true } }),
+  ]);
+  return new Map(lists.flat().map((signIn) => [signIn.role_id, signIn]));
 }

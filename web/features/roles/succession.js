@@ -21,11 +21,11 @@ export class Succession {
    * @param {NamedUnit} unit
    */
   constructor(memberId, role, unit) {
-    this.words = { role: roleInSentence(role), unit: placeName(unit) };
+    this.textParams = { role: roleInSentence(role), unit: placeName(unit) };
     this.isSingle = Boolean(programme.roles[role]?.single) && unit.code !== PARTY;
     this.holders = createStaticResource(async () => {
-      const known = /** @type {Membership["RoleRequest"]["role"]} */ (role);
-      const query = { unit: unit.code, role: known, own: true, open: true };
+      const knownRole = /** @type {Membership["RoleRequest"]["role"]} */ (role);
+      const query = { unit: unit.code, role: knownRole, own: true, open: true };
       const all = await getAll("/membership/roles", { query, purpose: ROLES_PURPOSE });
       // The service refuses a member who has the role already, and nobody else must lose it then.
       return all.some((holder) => holder.member_id === memberId) ? [] : all;
@@ -42,8 +42,8 @@ export class Succession {
         hint: t("roles.replace_about"),
       }));
       const addition = { value: "nobody", label: t("roles.add"), hint: t("roles.add_about") };
-      const label = t("roles.held_by", { ...this.words, names: holders.map(holderName).join(", ") });
-      const hint = this.isSingle ? t("roles.only_one", this.words) : null;
+      const label = t("roles.held_by", { ...this.textParams, names: holders.map(holderName).join(", ") });
+      const hint = this.isSingle ? t("roles.only_one", this.textParams) : null;
       return fields.choices("replaces", label, this.isSingle ? replacements : [...replacements, addition], { hint });
     });
   }
@@ -71,7 +71,7 @@ export class Succession {
    * @param {() => Promise<unknown>} appoint
    */
   async #replace(holder, appoint) {
-    const params = { ...this.words, name: holderName(holder) };
+    const params = { ...this.textParams, name: holderName(holder) };
     const request = { path: { role_id: holder.id }, body: { ended_on: today() } };
     const end = () => post("/membership/roles/{role_id}/end", request);
     await (this.isSingle ? end() : appoint());

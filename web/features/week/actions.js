@@ -27,7 +27,7 @@ const MAX_WILLING = 10;
  * Opens an invitation to the nearest session, for everybody who is owed member education.
  * @param {Unit} unit
  */
-export async function inviteOwed({ code: unit }) {
+export async function inviteToMemberEducation({ code: unit }) {
   /** @type {string[]} */
   let chosen = [];
   await runMutation(async () => {
@@ -47,7 +47,7 @@ export async function inviteOwed({ code: unit }) {
  * @param {Unit} unit
  * @param {string | null | undefined} vacancy
  */
-export async function chooseWilling(unit, vacancy) {
+export async function appointWillingMember(unit, vacancy) {
   const role = ROLES.find((knownRole) => knownRole === vacancy);
   const query = { unit: unit.code, tasks: true, limit: MAX_WILLING };
   const willing = createStaticResource(() => get("/membership/willing-members", { query, purpose: ROLES_PURPOSE }));

@@ -3,7 +3,7 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Holder, NamedUnit } from "../../features/roles/holders.js" */
 import { patch, post } from "../../api/client.js";
-import { fetchAddress, renderAddressFacts } from "../../features/roles/address.js";
+import { loadEmailAddress, renderAddressFacts } from "../../features/roles/address.js";
 import { holderName, placeName, ROLES_PURPOSE } from "../../features/roles/holders.js";
 import { today } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
@@ -14,15 +14,15 @@ import { renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @param {ApiError} error */
-function explainNoInvitation({ code, errors }) {
+function formatInvitationRefusal({ code, errors }) {
   if (code === "forbidden" || code === "member_holds_role") return t("roles.refused.higher_role");
   return code === "invalid" && errors.member_id ? t("roles.refused.no_invitation") : undefined;
 }
 
 /** @param {Holder} holder */
-export function inviteAgain(holder) {
+export function openInvitationDialog(holder) {
   const name = holderName(holder);
-  const address = fetchAddress(holder.member_id);
+  const address = loadEmailAddress(holder.member_id);
   const needsAddress = () => address.value && (address.value.is_shared || !address.value.email);
   const options = { type: "email", hint: t("roles.own_address_hint"), errorMessage: t("form.email") };
   return openFormDialog({
@@ -30,7 +30,7 @@ export function inviteAgain(holder) {
     submitLabel: t("roles.invite_submit"),
     fields: (f) => html`<p>${t("roles.invite_about", { name })}</p>${renderResource(address, renderAddressFacts)}
       ${needsAddress() ? f.input("email", t("roles.own_address"), options) : nothing}`,
-    formatError: explainNoInvitation,
+    formatError: formatInvitationRefusal,
     save: async (values) => {
       const member = { member_id: holder.member_id };
       if (needsAddress()) {

@@ -1,4 +1,15 @@
-/** `/roles/commitments`: a unit's commitments in one year: those that are left, then those that are done. */
+/**
+ * `/roles/commitments`: the checklist on which a unit's board ticks off its commitments for one year.
+ *
+ * A commitment is something that the party requires of every unit at a level, such as every branch, either once or each
+ * year. The organisation's configuration (`programme`) lists them. Each has:
+ *
+ * - `undertaking`: the text that says what to do, in each language.
+ * - `fulfilled_on`: the day on which it was done, or null.
+ * - `fulfilled_by`: a text that names the event which ticks it off automatically, such as "an activity that was held
+ *   and open to all". It is null if the board must tick it off by hand.
+ * - `about_targets`: whether it is about the targets for the unit's goals, such as how many members to recruit.
+ */
 
 /** @import { Screen } from "../../types.js" */
 import { get, post } from "../../api/client.js";
@@ -17,108 +28,136 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Membership["CommitmentResponse"]} Commitment */
 
+// The years that the API accepts.
 const FIRST_YEAR = 2000;
 const LAST_YEAR = 2100;
 
 /**
- * Records a commitment as done today, or takes back the record.
+ * Records a commitment as done today, or voids the record if there is one.
  * @param {string} unit
  * @param {Commitment} commitment
  */
-function toggle(unit, { key, fulfilled_on }) {
-  const options = { path: { code: unit, commitment: key }, body: { fulfilled_on: fulfilled_on ?? today() } };
-  const fulfil = () => post("/membership/units/{code}/commitments/{commitment}", options);
-  const takeBack = () => post("/membership/units/{code}/commitments/{commitment}/void", options);
+function toggleFulfilment(unit, { key, fulfilled_on }) {
+  const request = { path: { code: unit, commitment: key }, body: { fulfilled_on: fulfilled_on ?? today() } };
+  const fulfil = () => post("/membership/units/{code}/commitments/{commitment}", request);
+  const reopen = () => post("/membership/units/{code}/commitments/{commitment}/void", request);
   return runMutation(async () => {
-    await (fulfilled_on ? takeBack() : fulfil());
-    return fulfilled_on
-      ? { successMessage: t("plan.reopened"), undo: fulfil }
-      : { successMessage: t("plan.fulfilled"), undo: takeBack };
+    if (fulfilled_on) {
+      await reopen();
+      return { successMessage: t("plan.reopened"), undo: fulfil };
+    }
+    await fulfil();
+    return { successMessage: t("plan.fulfilled"), undo: reopen };
   });
 }
 
 /**
- * A commitment with `fulfilled_by` has no button, because that event, such as an open activity, fulfils it automatically.
+ * Returns a commitment's entry for `itemList`.
  * @param {string} unit
  * @param {number} year
  * @param {Commitment} commitment
  */
-function row(unit, year, commitment) {
+function commitmentEntry(unit, year, commitment) {
   const undertaking = capitalise(translate(commitment.undertaking));
-  const isLinked = commitment.about_targets && year >= thisYear();
-  const title = isLinked ? html`<a href=${targetsUrl({ unit, year })}>${undertaking}</a>` : undertaking;
-  const fulfilledBy = translate(commitment.fulfilled_by);
-  const isManual = !fulfilledBy;
-  const change = () => toggle(unit, commitment);
+  // The link leads to where targets are set, which is too late for a past year.
+  const linksToTargets = commitment.about_targets && year >= thisYear();
+  const title = linksToTargets ? html`<a href=${targetsUrl({ unit, year })}>${undertaking}</a>` : undertaking;
+  const automaticEvent = translate(commitment.fulfilled_by);
+  const isManual = !automaticEvent;
+  const toggle = () => toggleFulfilment(unit, commitment);
   if (commitment.fulfilled_on) {
     return {
       leading: icon("check"),
       title,
       description: formatDay(commitment.fulfilled_on),
-      trailing: isManual && button(t("plan.reopen"), change, { variant: "tertiary", ariaContext: undertaking }),
+      trailing: isManual && button(t("plan.reopen"), toggle, { variant: "tertiary", ariaContext: undertaking }),
     };
   }
+  // The button records today's date, so it cannot fulfil another year's commitment.
+  const canFulfil = isManual && year === thisYear();
   return {
     title,
-    description: fulfilledBy && t("plan.by_itself", { fact: fulfilledBy }),
-    trailing: isManual && year === thisYear() && button(t("plan.fulfil"), change, { ariaContext: undertaking }),
+    description: automaticEvent && t("plan.by_itself", { fact: automaticEvent }),
+    trailing: canFulfil && button(t("plan.fulfil"), toggle, { ariaContext: undertaking }),
   };
 }
 
-/** @type {(unit: string, year: number) => Promise<Commitment[]>} */
-const fetchOwn = async (unit, year) =>
-  (await get("/membership/commitments", { query: { unit, year } })).items.filter((commitment) => commitment.own);
+/**
+ * @param {string} unit
+ * @param {number} year
+ * @returns {Promise<Commitment[]>}
+ */
+async function fetchCommitments(unit, year) {
+  const { items } = await get("/membership/commitments", { query: { unit, year } });
+  // The response also has the commitments of the units one level down. `own` marks those that apply to this unit.
+  return items.filter((commitment) => commitment.own);
+}
 
-/** @param {Commitment[]} all */
-function renderProgress(all) {
-  const done = all.filter((commitment) => commitment.fulfilled_on).length;
-  return html`<p>${t("plan.progress", { done, count: all.length })}</p>${bar(done / all.length)}`;
+/** @param {Commitment[]} commitments */
+function renderProgress(commitments) {
+  const done = commitments.filter((commitment) => commitment.fulfilled_on).length;
+  return html`<p>${t("plan.progress", { done, count: commitments.length })}</p>${bar(done / commitments.length)}`;
 }
 
 /**
- * Starts to load this year's commitments, and returns the function that sums them up.
+ * Starts to load this year's commitments, and returns the function that renders their summary on another screen.
  * @param {string} unit
  */
 export function createCommitmentsCard(unit) {
-  const own = createResource(async () => (programme.has_commitments ? fetchOwn(unit, thisYear()) : []));
+  const commitments = createResource(async () => (programme.has_commitments ? fetchCommitments(unit, thisYear()) : []));
   const actions = button(t("plan.see_commitments"), buildUrl("/roles/commitments"));
   const title = `${t("plan.commitments")} ${thisYear()}`;
-  return () =>
-    own.error || own.value?.length ? card({ title, actions }, renderResource(own, renderProgress)) : nothing;
+  return () => {
+    if (!commitments.error && !commitments.value?.length) return nothing;
+    return card({ title, actions }, renderResource(commitments, renderProgress));
+  };
+}
+
+/**
+ * Returns the year in the URL, or the current year if the URL has no valid one.
+ * @param {URLSearchParams} query
+ */
+function chosenYear(query) {
+  const year = Number(query.get("year"));
+  const isValid = Number.isInteger(year) && year >= FIRST_YEAR && year <= LAST_YEAR;
+  return isValid ? year : thisYear();
 }
 
 /** @type {Screen} */
-export default function commitments({ session, unit: { code: unit }, query }) {
-  const asked = Number(query.get("year"));
-  const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= LAST_YEAR ? asked : thisYear();
-  const own = createResource(() => fetchOwn(unit, year));
-  const years = [year + 1, year, year - 1].map((listedYear) => ({
+export default function commitmentsScreen({ session, unit: { code: unit }, query }) {
+  const year = chosenYear(query);
+  const commitments = createResource(() => fetchCommitments(unit, year));
+  const yearLinks = [year + 1, year, year - 1].map((listedYear) => ({
     label: String(listedYear),
     href: currentUrlWith({ year: listedYear === thisYear() ? null : listedYear }),
     isCurrent: listedYear === year,
   }));
+  // The board's screen is only for users who may appoint. Other users come here from the annual plan.
   const back = session.scopes.includes("membership:appoint")
     ? { label: t("place.board"), href: buildUrl("/roles") }
     : { label: t("plan.title"), href: buildUrl("/plan") };
 
   /**
    * @param {string} title
-   * @param {Commitment[]} list
+   * @param {Commitment[]} group
    */
-  const renderGroup = (title, list) =>
-    list.length ? html`<h2>${title}</h2>${itemList(list.map((commitment) => row(unit, year, commitment)))}` : null;
-
-  /** @param {Commitment[]} all */
-  function view(all) {
-    if (!all.length) return emptyState(t("plan.no_commitments"));
-    const done = all.filter((commitment) => commitment.fulfilled_on);
-    const left = all.filter((commitment) => !commitment.fulfilled_on);
-    return html`${renderProgress(all)} ${renderGroup(t("plan.left"), left)} ${renderGroup(t("plan.done"), done)}`;
+  function renderGroup(title, group) {
+    if (!group.length) return null;
+    const entries = group.map((commitment) => commitmentEntry(unit, year, commitment));
+    return html`<h2>${title}</h2>${itemList(entries)}`;
   }
 
-  return () =>
-    page(
-      { title: t("plan.commitments"), back },
-      html`<div class="toolbar">${listMenu(t("plan.commitments_year"), years)}</div>${card({}, renderResource(own, view))}`,
-    );
+  /** @param {Commitment[]} all */
+  function renderChecklist(all) {
+    if (!all.length) return emptyState(t("plan.no_commitments"));
+    const fulfilled = all.filter((commitment) => commitment.fulfilled_on);
+    const remaining = all.filter((commitment) => !commitment.fulfilled_on);
+    return html`${renderProgress(all)} ${renderGroup(t("plan.left"), remaining)} ${renderGroup(t("plan.done"), fulfilled)}`;
+  }
+
+  return () => {
+    const toolbar = html`<div class="toolbar">${listMenu(t("plan.commitments_year"), yearLinks)}</div>`;
+    const checklist = card({}, renderResource(commitments, renderChecklist));
+    return page({ title: t("plan.commitments"), back }, html`${toolbar}${checklist}`);
+  };
 }

@@ -9,7 +9,7 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
 /** @type {(code: string, own: string | null) => unknown} */
-function edit(code, own) {
+function editContactAddress(code, own) {
   /** @param {string | null} email */
   const store = (email) => put("/membership/units/{code}/contact-address", { path: { code }, body: { email } });
   return openFormDialog({
@@ -32,7 +32,8 @@ export function createContactCard(code) {
   const contact = createResource(() => fetchContactAddress(code));
   return () => {
     const own = (contact.value?.unit === code && contact.value.email) || null;
-    const actions = contact.value && button(t(own ? "contact.change" : "contact.set"), () => edit(code, own));
+    const actions =
+      contact.value && button(t(own ? "contact.change" : "contact.set"), () => editContactAddress(code, own));
     return card(
       { title: t("contact.title"), actions },
       renderResource(contact, (value) => describeReplies(value, code)),

@@ -26,9 +26,9 @@ const titleOf = (guide) => translate(guide.title);
 /** @param {Guide} guide */
 function changeGuide({ word, title, text }) {
   /** @param {Campaign["GuideRequest"]} body */
-  const save = (body) => put("/campaign/guides/{word}", { path: { word }, body });
-  const short = { maxLength: 200, errorMessage: t("activities.impersonal") };
-  const long = { ...short, maxLength: 10_000, rows: 9, hint: t("guides.format") };
+  const putGuide = (body) => put("/campaign/guides/{word}", { path: { word }, body });
+  const titleOptions = { maxLength: 200, errorMessage: t("activities.impersonal") };
+  const textOptions = { ...titleOptions, maxLength: 10_000, rows: 9, hint: t("guides.format") };
   return openFormDialog({
     title: t("guides.change"),
     isWide: true,
@@ -36,15 +36,15 @@ function changeGuide({ word, title, text }) {
       <p class="soft">${t("guides.change_about")}</p>
       ${programme.languages.map(
         (code) => html`
-          ${fields.input(`title.${code}`, inLanguage(t("guides.heading"), code), { ...short, value: title[code] })}
-          ${fields.textarea(`text.${code}`, inLanguage(t("guides.text"), code), { ...long, value: text[code] })}`,
+          ${fields.input(`title.${code}`, inLanguage(t("guides.heading"), code), { ...titleOptions, value: title[code] })}
+          ${fields.textarea(`text.${code}`, inLanguage(t("guides.text"), code), { ...textOptions, value: text[code] })}`,
       )}`,
     async save(values) {
-      await save({
+      await putGuide({
         title: byLanguage((code) => values.text(`title.${code}`)),
         text: byLanguage((code) => values.text(`text.${code}`)),
       });
-      return { successMessage: t("guides.saved"), undo: () => save({ title, text }) };
+      return { successMessage: t("guides.saved"), undo: () => putGuide({ title, text }) };
     },
   });
 }
@@ -77,15 +77,15 @@ function renderGuideLists({ session }, guides) {
     (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareTexts(titleOf(a), titleOf(b)),
   );
   /** @param {Guide} guide */
-  const row = (guide) => ({
+  const guideEntry = (guide) => ({
     title: html`<a href=${buildUrl("/guides", { guide: guide.word })}>${titleOf(guide)}</a>`,
     trailing: isOwn(guide) && tag(t("guides.own"), "info"),
   });
   const methods = sorted.filter(({ word }) => METHODS.includes(word));
   const roles = sorted.filter((guide) => !methods.includes(guide));
   return html`<div class="split">
-    ${roles.length ? card({ title: t("guides.roles", { count: roles.length }) }, itemList(roles.map(row))) : nothing}
-    ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, itemList(methods.map(row))) : nothing}</div>`;
+    ${roles.length ? card({ title: t("guides.roles", { count: roles.length }) }, itemList(roles.map(guideEntry))) : nothing}
+    ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, itemList(methods.map(guideEntry))) : nothing}</div>`;
 }
 
 /**
@@ -104,9 +104,9 @@ function guideFor(name) {
 /** @type {Screen} */
 export default function guidesScreen(context) {
   const guides = createResource(() => getAll("/campaign/guides", {}));
-  const asked = guideFor(context.query.get("guide") ?? "");
+  const requestedKey = guideFor(context.query.get("guide") ?? "");
   return () => {
-    const chosen = guides.value?.find(({ word }) => word === asked);
+    const chosen = guides.value?.find(({ word }) => word === requestedKey);
     if (chosen) return renderGuidePage(context, chosen);
     const lists = renderResource(guides, (all) => renderGuideLists(context, all));
     return page({ title: t("guides.title"), subtitle: t("guides.about") }, lists);

@@ -1,5 +1,18 @@
-/** Starts, ends and evaluates the roles that grant no permissions, such as a task, an elected office or being a mentor. */
+/**
+ * The actions with which an officer starts, ends and evaluates a member's role in a unit. The field `role` says what
+ * kind of role it is:
+ *
+ * - "local": a task, which is a small voluntary job such as making coffee. It has a `title`, and a `task_id` if it was
+ *   first advertised as an open task.
+ * - "mentor": a member who is available to guide new members. Each such pairing is a mentorship, and is stored separately.
+ * - "elected_office": a position such as auditor or councillor, which is named by its `title`.
+ * - A key of `programme.roles`, the roles in the organisation's configuration, such as "treasurer".
+ *
+ * A role that grants permissions also involves signing in, so `features/roles/appoint.js` starts it and `changes.js`
+ * ends it. This module is for all other roles.
+ */
 
+/** @import { ApiError } from "../../api/requests.js" */
 /** @import { Name } from "../../features/roles/cells.js" */
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
 import { get, post, put } from "../../api/client.js";
@@ -18,7 +31,7 @@ import { pickMember } from "../../ui/pickers.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["ListedRole"]} HeldRole */
-/** @typedef {Omit<Membership["RoleRequest"], "started_on">} Start */
+/** @typedef {Omit<Membership["RoleRequest"], "started_on">} NewRole */
 
 const GRADES = /** @type {const} */ ([5, 4, 3, 2, 1]);
 
@@ -26,112 +39,125 @@ const GRADES = /** @type {const} */ ([5, 4, 3, 2, 1]);
 export const heldRoleTitle = ({ role, title }) => title ?? roleName(role);
 
 /**
- * @param {string} title
+ * Lets the user search for a member of the unit.
+ * @param {string} title The dialog's title.
  * @param {NamedUnit} unit
- * @param {string} purpose
+ * @param {string} purpose The reason for reading members' names, which the server logs.
  */
 export const chooseMember = (title, unit, purpose) =>
   pickMember(title, { unit: unit.code, purpose, none: t("roles.nobody_found", { unit: placeName(unit) }) });
 
 /**
- * Starts the role, today unless it says otherwise, and returns the result for a form or `runMutation` to show.
- * @param {Start & {started_on?: string}} heldRole
- * @param {Name} name
+ * Starts a role, and returns the toast for a form or `runMutation` to show.
+ * @param {NewRole & {started_on?: string}} newRole It starts today, unless it has `started_on`.
+ * @param {Name} name The member's name.
  */
-export async function startRole(heldRole, name) {
-  const { id } = await post("/membership/roles", { body: { id: newId(), started_on: today(), ...heldRole } });
+export async function startRole(newRole, name) {
+  const { id } = await post("/membership/roles", { body: { id: newId(), started_on: today(), ...newRole } });
   return {
-    successMessage: t("tasks.given", { name: displayName(name), title: heldRoleTitle(heldRole) }),
+    successMessage: t("tasks.given", { name: displayName(name), title: heldRoleTitle(newRole) }),
     undo: () => post("/membership/roles/{role_id}/void", { path: { role_id: id }, body: {} }),
   };
 }
 
 /**
- * Starts the role today, and shows the result or the refusal in the toast.
- * @param {Start} heldRole
- * @param {Name} name
+ * Returns the message for a refusal to give somebody a task, or undefined to use the general one.
+ * @param {ApiError} error
  */
-export const startRoleAndNotify = (heldRole, name) =>
-  runMutation(
-    () => startRole(heldRole, name),
-    ({ code, errors }) => {
-      if (errors.member_id) return t("roles.refused.not_member");
-      return code === "role_taken" || errors.task_id ? t("tasks.refused.taken") : undefined;
-    },
-  );
+function formatRefusal({ code, errors }) {
+  if (errors.member_id) return t("roles.refused.not_member");
+  if (code === "role_taken" || errors.task_id) return t("tasks.refused.taken");
+  return undefined;
+}
 
 /**
- * Finds a member, and gives them a role that several can have in a unit, but each only once.
- * @param {"mentor"} role
- * @param {NamedUnit} unit
- * @param {string} purpose
+ * Starts a role today, and shows the result or the refusal in a toast.
+ * @param {NewRole} newRole
+ * @param {Name} name The member's name.
  */
-export async function addHolder(role, unit, purpose) {
-  const member = await chooseMember(t(`tasks.add.${role}`), unit, purpose);
+export const startRoleAndNotify = (newRole, name) => runMutation(() => startRole(newRole, name), formatRefusal);
+
+/**
+ * Lets the user choose a member, and makes that member a mentor in the unit.
+ * @param {NamedUnit} unit
+ * @param {string} purpose As for `chooseMember`.
+ */
+export async function addMentor(unit, purpose) {
+  const member = await chooseMember(t("tasks.add.mentor"), unit, purpose);
   if (!member) return;
-  const seat = { member_id: member.id, unit: unit.code, role };
+  const newRole = /** @type {const} */ ({ member_id: member.id, unit: unit.code, role: "mentor" });
   await runMutation(async () => {
-    const { items } = await get("/membership/roles", { query: { ...seat, own: true, open: true } });
-    return items.length ? { successMessage: t("roles.refused.held") } : startRole(seat, member.contact.name);
+    // `own` leaves out the units below this one, and `open` leaves out the roles that have ended.
+    const { items } = await get("/membership/roles", { query: { ...newRole, own: true, open: true } });
+    const isMentorAlready = items.length > 0;
+    // The user has what they wanted, so this is not shown as an error.
+    if (isMentorAlready) return { successMessage: t("roles.refused.held") };
+    return startRole(newRole, member.contact.name);
   });
 }
 
 /**
- * What else ending the role leads to, if anything.
+ * Returns a sentence about what else follows from ending the role, or "".
  * @param {{role: string, task_id?: string | null}} heldRole
  */
-function sideEffectOfEnding({ role, task_id }) {
-  if (task_id) return t("tasks.end_reopens");
-  return role === "mentor" ? t("mentors.end_keeps") : "";
+function describeConsequence({ role, task_id }) {
+  if (task_id) return t("tasks.end_reopens"); // The task is advertised again.
+  if (role === "mentor") return t("mentors.end_keeps"); // The mentor's current mentorships go on.
+  return "";
 }
 
 /**
+ * Renders a row's menu, whose only item ends the role today.
  * @param {{id: string, role: string, title?: string | null, task_id?: string | null}} heldRole
- * @param {Name} name
+ * @param {Name} name The holder's name.
  */
 export function renderEndMenu(heldRole, name) {
   const params = { name: displayName(name), title: heldRoleTitle(heldRole) };
-  const message = `${t("tasks.end_about", params)} ${sideEffectOfEnding(heldRole)}`;
-  const end = async () => {
-    const path = { role_id: heldRole.id };
-    await post("/membership/roles/{role_id}/end", { path, body: { ended_on: today() } });
-    return { successMessage: t("tasks.ended", params), rowId: heldRole.id };
+  // The dialog calls a voluntary role a task, and any other a role.
+  const isVoluntary = heldRole.role !== "elected_office" && !(heldRole.role in programme.roles);
+  const question = {
+    title: t(isVoluntary ? "tasks.end_title" : "roles.end_title"),
+    message: `${t("tasks.end_about", params)} ${describeConsequence(heldRole)}`,
+    confirmLabel: t(isVoluntary ? "tasks.end_submit" : "roles.end_submit"),
   };
-  const isOffice = heldRole.role === "elected_office" || heldRole.role in programme.roles;
-  const title = t(isOffice ? "roles.end_title" : "tasks.end_title");
-  const confirmLabel = t(isOffice ? "roles.end_submit" : "tasks.end_submit");
-  const ask = () => confirmAndMutate({ title, message, confirmLabel }, end);
-  return moreMenu([button(t("roles.end"), ask, { isDestructive: true })], `${params.title}, ${params.name}`);
+  async function endRole() {
+    await post("/membership/roles/{role_id}/end", { path: { role_id: heldRole.id }, body: { ended_on: today() } });
+    return { successMessage: t("tasks.ended", params), rowId: heldRole.id };
+  }
+  const endButton = button(t("roles.end"), () => confirmAndMutate(question, endRole), { isDestructive: true });
+  return moreMenu([endButton], `${params.title}, ${params.name}`);
 }
 
-/** @param {HeldRole} heldRole */
+/**
+ * Opens the form that records how a role went, as a `grade` from 1 to 5 and an `experience` in words.
+ * @param {HeldRole} heldRole
+ */
 export function evaluateRole(heldRole) {
-  const { id, grade, experience } = heldRole;
+  const { id, grade: oldGrade, experience: oldExperience } = heldRole;
   /** @param {Membership["RoleEvaluationRequest"]} body */
-  const save = (body) => put("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
-  const grades = GRADES.map((gradeOption) => ({
-    value: String(gradeOption),
-    label: t(`activities.grade.${gradeOption}`),
-  }));
-  const text = {
+  const putEvaluation = (body) => put("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
+  const gradeChoices = GRADES.map((grade) => ({ value: String(grade), label: t(`activities.grade.${grade}`) }));
+  const experienceOptions = {
+    value: oldExperience,
     isOptional: true,
     maxLength: 1000,
     hint: t("tasks.experience_hint"),
-    errorMessage: t("tasks.no_contact"),
+    errorMessage: t("tasks.no_contact"), // The server refuses a text with a phone number or an e-mail address.
   };
   return openFormDialog({
     title: t("tasks.evaluate_title", { title: heldRoleTitle(heldRole) }),
-    fields: (f) => html`
-      ${f.choices("grade", t("tasks.grade"), grades, { value: String(grade) })}
-      ${f.textarea("experience", t("tasks.experience"), { ...text, value: experience })}`,
+    fields: (fields) => html`
+      ${fields.choices("grade", t("tasks.grade"), gradeChoices, { value: String(oldGrade) })}
+      ${fields.textarea("experience", t("tasks.experience"), experienceOptions)}`,
     save: async (values) => {
-      // The register accepts only one line of text, so line breaks become spaces.
-      await save({ grade: values.number("grade"), experience: values.text("experience").replace(/\s+/g, " ") || null });
-      return {
-        successMessage: t("tasks.evaluated"),
-        rowId: id,
-        ...(grade ? { undo: () => save({ grade, experience }) } : {}),
-      };
+      const grade = values.number("grade");
+      // The server accepts only one line of text, so line breaks become spaces.
+      const experience = values.text("experience").replace(/\s+/g, " ");
+      await putEvaluation({ grade, experience: experience || null });
+      const toast = { successMessage: t("tasks.evaluated"), rowId: id };
+      // An evaluation can be replaced but not removed, so the first one cannot be undone.
+      if (!oldGrade) return toast;
+      return { ...toast, undo: () => putEvaluation({ grade: oldGrade, experience: oldExperience }) };
     },
   });
 }

@@ -1,4 +1,18 @@
-/** The columns that show a seat's holder: who it is, whether they can sign in as an officer, and the seat's buttons. */
+/**
+ * The table columns in which a chair sees who holds each role, whether they can sign in, and the buttons to change that.
+ *
+ * A row is a `Seat`: a role, such as treasurer, in a unit. Its `holder` is the record of an appointment, so `holder.id`
+ * identifies the appointment and `holder.member_id` the person. A vacant seat has no `holder`.
+ *
+ * The holder of a role that grants permissions signs in with a passkey, which they create by following a mailed
+ * invitation. Their sign-in state is one of:
+ *
+ *     passkey       can sign in
+ *     invited       has an invitation, which is valid until `invited_until`
+ *     waiting       is about to be sent an invitation
+ *     uninvited     has no valid invitation
+ *     no_address    has no e-mail address to send one to
+ */
 
 import { appoint } from "../../features/roles/appoint.js";
 import { renderPersonLink } from "../../features/roles/cells.js";
@@ -8,20 +22,21 @@ import { responsibilitiesOf } from "../../texts/roles.js";
 /** @import { Content, Session } from "../../types.js" */
 /** @import { Resource } from "../../ui/resource.js" */
 /** @import { Column } from "../../ui/table.js" */
-/** @import { Seat } from "../../features/roles/holders.js" */
+/** @import { Holder, Seat } from "../../features/roles/holders.js" */
 import { html, nothing } from "../../ui/html.js";
 import { button, tag } from "../../ui/layout.js";
 import { moreMenu } from "../../ui/menus.js";
-import { endRole, inviteAgain } from "./changes.js";
+import { endRole, openInvitationDialog } from "./changes.js";
 import { renderEndMenu } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
 /**
- * How each holder can sign in, by the id of their role.
+ * The sign-in states, by the id of the appointment.
  * @typedef {Resource<Map<string, Access["Holder"]>>} SignIns
  */
 
-const COLOURS = /** @type {const} */ ({
+/** The colour of each reason why a holder cannot sign in. "shared" is explained in `renderSignInLine`. */
+const TAG_COLOURS = /** @type {const} */ ({
   invited: "info",
   waiting: "neutral",
   no_address: "warning",
@@ -30,79 +45,107 @@ const COLOURS = /** @type {const} */ ({
 });
 
 /** @param {Seat} seat */
-const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
+const grantsPermissions = ({ role }) => responsibilitiesOf(role).length > 0;
 
-/** @param {string | null | undefined} lastDay */
-function renderTermLine(lastDay) {
+/** @param {string} text */
+const renderDetail = (text) => html`<small class="detail">${text}</small>`;
+
+/** @param {Holder} holder */
+function renderTermOfOffice({ mandate_until: lastDay }) {
   if (!lastDay) return nothing;
   const params = { day: formatDay(lastDay) };
   if (lastDay < today()) return tag(t("roles.term_expired", params), "warning");
-  return html`<small class="detail">${t("roles.term_until", params)}</small>`;
+  return renderDetail(t("roles.term_until", params));
 }
 
 /**
- * Returns how a seat's holder can sign in, or undefined if that does not apply or has not loaded. The access service
- * learns of an appointment a moment after the register, and the state is "waiting" until then.
+ * Returns the sign-in state of a seat's holder, or undefined if the seat needs none or the states have not loaded.
  * @param {Seat} seat
  * @param {SignIns} signIns
  * @returns {Pick<Access["Holder"], "state" | "invited_until"> | undefined}
  */
-export function signInOf(seat, { value }) {
-  if (!value || !seat.holder || !givesRights(seat)) return undefined;
-  return value.get(seat.holder.id) ?? { state: "waiting", invited_until: null };
+export function signInOf(seat, signIns) {
+  if (!signIns.value || !seat.holder || !grantsPermissions(seat)) return undefined;
+  // The states come from another back-end service than the seats, and it learns of a new appointment a moment later.
+  return signIns.value.get(seat.holder.id) ?? { state: "waiting", invited_until: null };
 }
 
-/** @type {(seat: Seat, session: Session, signIns: SignIns) => Content} */
+/**
+ * @param {Seat} seat
+ * @param {Session} session
+ * @param {SignIns} signIns
+ * @returns {Content}
+ */
 function renderNameCell(seat, session, signIns) {
   const { holder } = seat;
   if (!holder) return html`<span class="soft">${t("roles.vacant")}</span>`;
-  return html`${renderPersonLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("roles.you")) : nothing}
-      ${holder.is_start_known ? html`<small class="detail">${t("roles.since", { day: formatDay(holder.started_on) })}</small>` : nothing}
-      ${renderTermLine(holder.mandate_until)} ${renderAccessLine(seat, signIns)}`;
+  const isSelf = holder.member_id === session.subject;
+  // The real start of a role that was imported from a file may be unknown.
+  const since = holder.is_start_known ? renderDetail(t("roles.since", { day: formatDay(holder.started_on) })) : nothing;
+  return html`${renderPersonLink(holder.member_id, holder.contact?.name)} ${isSelf ? tag(t("roles.you")) : nothing}
+      ${since}
+      ${renderTermOfOffice(holder)} ${renderSignInLine(seat, signIns)}`;
 }
 
 /**
- * Says why a holder cannot sign in as an officer. Most have a passkey, and need no label.
- * @type {(seat: Seat, signIns: SignIns) => Content}
+ * Says why a holder cannot sign in. Most holders have a passkey, and get no line.
+ * @param {Seat} seat
+ * @param {SignIns} signIns
+ * @returns {Content}
  */
-function renderAccessLine(seat, signIns) {
-  if (!givesRights(seat)) return html`<small class="detail">${t("roles.no_rights")}</small>`;
+function renderSignInLine(seat, signIns) {
+  if (!grantsPermissions(seat)) return renderDetail(t("roles.no_rights"));
   const { state, invited_until } = signInOf(seat, signIns) ?? {};
   if (!state || state === "passkey") return nothing;
+  // No invitation is sent to an e-mail address that another member shares, because that member could use it.
   const reason = seat.holder?.shares_address ? "shared" : state;
-  const until = invited_until && t("roles.invited_until", { time: formatInstant(invited_until) });
-  const needsOwnEmail = reason === "no_address" || reason === "shared";
-  const details = needsOwnEmail ? [t("roles.needs_address"), t("roles.enter_address")] : [until];
-  return html`${tag(t(`roles.state.${reason}`), COLOURS[reason])}
-      ${details.filter(Boolean).map((detail) => html`<small class="detail">${detail}</small>`)}`;
+  const details = [];
+  if (reason === "no_address" || reason === "shared") {
+    details.push(t("roles.needs_address"), t("roles.enter_address"));
+  } else if (invited_until) {
+    details.push(t("roles.invited_until", { time: formatInstant(invited_until) }));
+  }
+  return html`${tag(t(`roles.state.${reason}`), TAG_COLOURS[reason])}
+      ${details.map(renderDetail)}`;
 }
 
 /**
- * A first invitation is a button in the row, and a repeated one is in the row's menu. Nobody can invite themselves.
- * @type {(seat: Seat, session: Session, signIns: SignIns) => Content}
+ * A holder who lacks an invitation gets a button for it in the row. For other holders, inviting again is in the row's
+ * menu. Nobody can invite themselves.
+ * @param {Seat} seat
+ * @param {Session} session
+ * @param {SignIns} signIns
+ * @returns {Content}
  */
 function renderButtonsCell(seat, session, signIns) {
   const { role, unit, holder } = seat;
   const seatName = `${seatTitle(seat)}, ${unit.name}`;
-  if (!holder)
+  if (!holder) {
     return button(t("roles.appoint"), () => appoint(unit, role), { variant: "tertiary", ariaContext: seatName });
-  if (!givesRights(seat)) return renderEndMenu(holder, holder.contact?.name);
+  }
+  if (!grantsPermissions(seat)) return renderEndMenu(holder, holder.contact?.name);
   const isSelf = holder.member_id === session.subject;
   const ariaContext = `${holderName(holder)}, ${seatName}`;
-  const invite = () => inviteAgain(holder);
+  // The dialog first asks for an e-mail address, if the holder has none or shares one.
+  const invite = () => openInvitationDialog(holder);
   const state = signInOf(seat, signIns)?.state;
-  const needsFirstInvitation = !isSelf && (state === "uninvited" || state === "no_address");
+  const needsInvitation = !isSelf && (state === "uninvited" || state === "no_address");
+  const canInviteAgain = !isSelf && !needsInvitation;
   const menuButtons = [
-    !isSelf && !needsFirstInvitation && button(t("roles.invite"), invite),
+    canInviteAgain && button(t("roles.invite"), invite),
     button(t("roles.end"), () => endRole(holder, unit, isSelf), { isDestructive: true }),
   ];
   return [
-    needsFirstInvitation ? button(t("roles.invite_first"), invite, { variant: "tertiary", ariaContext }) : nothing,
+    needsInvitation ? button(t("roles.invite_first"), invite, { variant: "tertiary", ariaContext }) : nothing,
     moreMenu(menuButtons, ariaContext),
   ];
 }
 
-/** @type {(session: Session, signIns: SignIns) => Column<Seat>[]} */
+/**
+ * @param {Session} session
+ * @param {SignIns} signIns
+ * @returns {Column<Seat>[]}
+ */
 export const holderColumns = (session, signIns) => [
   { label: t("roles.who"), cell: (seat) => renderNameCell(seat, session, signIns), onPhone: "unlabelled" },
   { cell: (seat) => renderButtonsCell(seat, session, signIns) },

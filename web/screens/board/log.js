@@ -35,9 +35,9 @@ export default function log({ unit }) {
     { label: t("log.title"), none: t("log.none"), describe: renderSentence },
     async (query) => {
       const purpose = storedText("purpose.change_log");
-      const found = await get("/membership/audit", { query: { ...query, unit: unit.code }, purpose });
-      isIncomplete = found.missing.length > 0 || (isIncomplete && Boolean(query.cursor));
-      return found;
+      const response = await get("/membership/audit", { query: { ...query, unit: unit.code }, purpose });
+      isIncomplete = response.missing.length > 0 || (isIncomplete && Boolean(query.cursor));
+      return response;
     },
   );
   const back = { label: t("place.board"), href: buildUrl("/roles") };

@@ -1,7 +1,7 @@
 /** The lists of mentors and mentees. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { createListsScreen } from "./sections.js" */
+/** @import { NamedList } from "./sections.js" */
 /** @import { Column } from "../../ui/table.js" */
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
 import { get, post } from "../../api/client.js";
@@ -12,7 +12,7 @@ import { button, tag } from "../../ui/layout.js";
 import { moreMenu } from "../../ui/menus.js";
 import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { pickMember } from "../../ui/pickers.js";
-import { addHolder, renderEndMenu } from "./held_roles.js";
+import { addMentor, renderEndMenu } from "./held_roles.js";
 import { createPagedList } from "./sections.js";
 import { t } from "./texts/index.js";
 
@@ -21,15 +21,18 @@ import { t } from "./texts/index.js";
 
 const purpose = ROLE_PURPOSES.mentors;
 
-/** @type {(unit: NamedUnit) => Parameters<typeof createListsScreen>[2]} */
+/**
+ * @param {NamedUnit} unit
+ * @returns {NamedList[]}
+ */
 export function mentorLists(unit) {
-  const actions = button(t("tasks.add.mentor"), () => addHolder("mentor", unit, purpose), {
+  const actions = button(t("tasks.add.mentor"), () => addMentor(unit, purpose), {
     variant: "primary",
     icon: "plus",
   });
   return [
     { name: "mentors", open: () => createMentorList(unit), actions },
-    { name: "mentorships", open: () => createMenteeList(unit), actions },
+    { name: "mentorships", open: () => createMentorshipList(unit), actions },
   ];
 }
 
@@ -63,7 +66,7 @@ const createMentorList = (unit) =>
   );
 
 /** @type {(unit: NamedUnit) => Column<Mentorship>[]} */
-const menteeColumns = (unit) => [
+const mentorshipColumns = (unit) => [
   {
     label: t("mentors.mentee"),
     cell: (mentorship) =>
@@ -81,22 +84,22 @@ const menteeColumns = (unit) => [
 ];
 
 /** @param {NamedUnit} unit */
-const createMenteeList = (unit) =>
+const createMentorshipList = (unit) =>
   createPagedList(
     "mentorships",
     (paging) => get("/membership/mentorships", { query: { unit: unit.code, open: true, ...paging }, purpose }),
-    menteeColumns(unit),
+    mentorshipColumns(unit),
   );
 
 /**
  * @param {string} mentorship_id
  * @param {string} ended_on
  */
-const end = (mentorship_id, ended_on) =>
+const endMentorship = (mentorship_id, ended_on) =>
   post("/membership/mentorships/{mentorship_id}/end", { path: { mentorship_id }, body: { ended_on } });
 
 /** @param {ApiError} error */
-function explainRefusal({ errors }) {
+function formatRefusal({ errors }) {
   if (errors.mentor_id) return t("mentors.refused.mentor");
   return errors.mentee_id ? t("roles.refused.not_member") : undefined;
 }
@@ -111,8 +114,8 @@ async function addMentee({ member_id: mentor_id, unit, name }) {
     const started = t("mentors.started", { mentor: displayName(name), mentee: displayName(mentee.contact.name) });
     const successMessage = `${started} ${t("mentors.tell")}`;
     // The undo ends the mentorship on its first day, so that it is never counted.
-    return { successMessage, undo: () => end(body.id, body.started_on) };
-  }, explainRefusal);
+    return { successMessage, undo: () => endMentorship(body.id, body.started_on) };
+  }, formatRefusal);
 }
 
 /** @param {Mentorship} mentorship */
@@ -124,7 +127,7 @@ function askToEnd({ id, mentor_name, mentee_name }) {
     confirmLabel: t("roles.end"),
   };
   return confirmAndMutate(question, async () => {
-    await end(id, today());
+    await endMentorship(id, today());
     return { successMessage: t("mentors.ended", params), rowId: id };
   });
 }

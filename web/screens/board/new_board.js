@@ -12,7 +12,7 @@
 import { post } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { isSelf } from "../../api/session.js";
-import { fetchAddress, renderAddressFacts } from "../../features/roles/address.js";
+import { loadEmailAddress, renderAddressFacts } from "../../features/roles/address.js";
 import { displayName } from "../../features/roles/cells.js";
 import { fetchOwnSeats, holderName, ROLES_PURPOSE } from "../../features/roles/holders.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
@@ -42,7 +42,7 @@ await loadStyles(new URL("roles.css", import.meta.url));
  *   (such as auditor) or "public" (such as councillor). The programme's roles have none.
  * @property {Holder | undefined} holder Who had the seat before the meeting.
  * @property {string} decision "same", "new" or "vacant".
- * @property {{id: string, name: string, address: ReturnType<typeof fetchAddress> | null}} [successor] `address` is the
+ * @property {{id: string, name: string, address: ReturnType<typeof loadEmailAddress> | null}} [successor] `address` is the
  *   e-mail address for the invitation, which is loaded only for a role that grants permissions.
  */
 
@@ -54,7 +54,7 @@ const INVITATION_DAYS = 30;
 /** @param {Row} row */
 const titleOf = ({ role, title }) => title ?? roleTitle(role);
 /** @param {Row} row */
-const roleWords = ({ role, title }) => ({ role: title ?? roleInSentence(role) });
+const roleTextParams = ({ role, title }) => ({ role: title ?? roleInSentence(role) });
 /** @param {Row} row */
 const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
 /**
@@ -104,8 +104,8 @@ const rowOf = ({ role, holder }, key) => ({
  * @param {Row} row
  */
 function suggestedEnd({ decision, holder }) {
-  const present = decision === "same" ? holder?.mandate_until : null;
-  if (present && present > addDays(today(), RUNNING_TERM_DAYS)) return present;
+  const currentEnd = decision === "same" ? holder?.mandate_until : null;
+  if (currentEnd && currentEnd > addDays(today(), RUNNING_TERM_DAYS)) return currentEnd;
   const thisMonth = Number(today().slice(5, 7));
   return lastDayOfMonth(thisYear() + 1, thisMonth);
 }
@@ -122,12 +122,12 @@ function lastDayOfMonth(year, month) {
 
 /** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
 function renderSuccessorField(fields, row, unit) {
-  const label = t("board.successor", roleWords(row));
+  const label = t("board.successor", roleTextParams(row));
   const field = fields.declare(`member_id-${row.key}`, label, {});
   const choose = async () => {
     const member = await chooseMember(label, unit, ROLES_PURPOSE);
     if (!member) return;
-    const address = givesRights(row) ? fetchAddress(member.id) : null;
+    const address = givesRights(row) ? loadEmailAddress(member.id) : null;
     row.successor = { id: member.id, name: displayName(member.contact.name), address };
     rerender();
   };
@@ -142,7 +142,7 @@ function renderSuccessorField(fields, row, unit) {
 }
 
 /** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
-function renderSeatView(fields, row, unit) {
+function renderSeat(fields, row, unit) {
   const { key, holder, decision } = row;
   const choices = [
     ...(holder ? [{ value: "same", label: t("board.reelected") }] : []),
@@ -153,12 +153,12 @@ function renderSeatView(fields, row, unit) {
     row.decision = value;
     rerender();
   };
-  const words = roleWords(row);
+  const textParams = roleTextParams(row);
   const term = () =>
-    fields.input(`mandate_until-${key}`, t("board.until_of", words), { type: "date", value: suggestedEnd(row) });
+    fields.input(`mandate_until-${key}`, t("board.until_of", textParams), { type: "date", value: suggestedEnd(row) });
   return html`<li>
     <div><b>${titleOf(row)}</b>${holder ? html`<small class="detail">${holderName(holder)}</small>` : nothing}</div>
-    ${fields.choices(`decision-${key}`, t("board.decision_of", words), choices, { value: decision, onChange })}
+    ${fields.choices(`decision-${key}`, t("board.decision_of", textParams), choices, { value: decision, onChange })}
     ${decision === "new" ? renderSuccessorField(fields, row, unit) : nothing}
     ${decision === "vacant" ? nothing : html`<div class="term">${term()}</div>`}
   </li>`;
@@ -227,15 +227,15 @@ function renderSummary(rows, electedOn) {
   const incoming = officers.filter(({ decision }) => decision === "new");
   const invited = successorNames(incoming.filter((row) => !lacksAddress(row)));
   const uninvited = successorNames(incoming.filter(lacksAddress));
-  const leavers = holdersOf(officers).filter((holder) => !staying.has(holder.member_id));
-  const leaving = leavers.map((holder) => holderName(holder));
+  const outgoingHolders = holdersOf(officers).filter((holder) => !staying.has(holder.member_id));
+  const outgoingNames = outgoingHolders.map((holder) => holderName(holder));
   /** @param {string[]} names */
   const listed = (names) => ({ names: new Intl.ListFormat(document.documentElement.lang).format(new Set(names)) });
   return html`<div aria-live="polite">
     <p><b>${t("board.counts", { same: count("same"), fresh: count("new"), vacant: count("vacant") })}</b></p>
     ${invited.length ? html`<p>${t(sendsInvitations(electedOn) ? "board.invited" : "board.invite_later", listed(invited))}</p>` : nothing}
     ${uninvited.length ? html`<p>${t("board.not_invited", listed(uninvited))}</p>` : nothing}
-    ${leaving.length ? html`<p>${t("board.lose_access", listed(leaving))}</p>` : nothing}</div>`;
+    ${outgoingNames.length ? html`<p>${t("board.lose_access", listed(outgoingNames))}</p>` : nothing}</div>`;
 }
 
 /**
@@ -272,7 +272,7 @@ function checkBoard(rows, electedOn) {
  * Returns the API's refusal of a seat as an error at that row's field.
  * @type {(error: unknown, sent: Row[]) => unknown}
  */
-function atField(error, sent) {
+function toFieldError(error, sent) {
   if (!(error instanceof ApiError)) return error;
   // The API names the field as in `seats.2.mandate_until`.
   const [list, index, apiField] = Object.keys(error.errors)[0]?.split(".") ?? [];
@@ -310,7 +310,7 @@ async function saveBoard(rows, unit, values) {
   const ending = holdersOf(rows.filter(({ decision }) => decision !== "same"));
   const body = { unit: unit.code, elected_on: values.text("elected_on"), seats, outgoing: ending.map(({ id }) => id) };
   await post("/membership/boards", { body }).catch((error) => {
-    throw atField(error, sent);
+    throw toFieldError(error, sent);
   });
   const isOwn = ending.some(({ member_id }) => isSelf(member_id));
   // A user whose own role has ended may no longer open the board's screen, so they get the toast on their own page.
@@ -328,19 +328,19 @@ export default function newBoard(context) {
     rerender();
   };
   /** @type {(fields: Fields, rows: Row[]) => Content} */
-  const view = (fields, rows) => html`
+  const renderFields = (fields, rows) => html`
     <div class="elected-on">
       ${fields.input("elected_on", t("board.elected_on"), { type: "date", value: today(), max: today(), onChange })}</div>
     <ul class="seats">
       <li class="soft captions" aria-hidden="true">
         <span>${t("board.seat")}</span><span>${t("board.decision")}</span><span>${t("roles.until")}</span></li>
-      ${rows.map((row) => renderSeatView(fields, row, unit))}
+      ${rows.map((row) => renderSeat(fields, row, unit))}
     </ul>
     <div class="buttons">${button(t("board.add"), () => addSeat(rows), { variant: "tertiary", icon: "plus" })}</div>
     ${renderSummary(rows, electedOn)}`;
   const form = new Form({
     submitLabel: t("board.save"),
-    fields: (fields) => view(fields, seats.value ?? []),
+    fields: (fields) => renderFields(fields, seats.value ?? []),
     save: (values) => saveBoard(seats.value ?? [], unit, values),
   });
   const back = { label: t("place.board"), href: buildUrl("/roles") };

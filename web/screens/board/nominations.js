@@ -1,13 +1,21 @@
 /**
- * `/roles/nominations`: four lists for a nominating committee: the nominees, the members willing to stand (`createCandidatesView`), the terms
- * of office (`mandates`) that end, and the elected offices held today. A card has statistics on the holders.
+ * `/roles/nominations`: the screen on which a unit's nominating committee or chair prepares elections. It shows one of
+ * four lists, and below it statistics on those who are elected today.
+ *
+ * - Nominees: people whom a member has suggested.
+ * - Candidates: members who have themselves said that they are willing to stand. The API calls them willing members.
+ * - Ending mandates: the terms of office that end soon, or have expired.
+ * - Elected offices: everybody who counts as elected today.
+ *
+ * A member is elected either to one of the organisation's standard roles, such as treasurer, or to an office with a
+ * free-text `title`, such as "Auditor". Only the latter has a `sphere`: on the board, outside the board, or public office.
  */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Resource } from "../../ui/resource.js" */
 /** @import { Column } from "../../ui/table.js" */
 /** @import { NamedUnit, Seat } from "../../features/roles/holders.js" */
-/** @import { ListView } from "./sections.js" */
+/** @import { ListView, NamedList } from "./sections.js" */
 import { get } from "../../api/client.js";
 import {
   displayName,
@@ -30,14 +38,21 @@ import { heldRoleTitle, renderEndMenu } from "./held_roles.js";
 import { createNomineesView, renderNomineeContactCell } from "./nominees.js";
 import { createListsScreen, createPagedList } from "./sections.js";
 import { t } from "./texts/index.js";
-import { addWilling, willingColumns } from "./willing.js";
+import { addWilling, createWillingColumns } from "./willing.js";
 
 /** @typedef {Membership["NominationsResponse"]} Summary */
-/** @typedef {Membership["Mandate"] | Membership["ListedRole"]} Mandate */
 
+/**
+ * A row of the ending mandates or of the elected offices, which come from different endpoints.
+ * @typedef {Membership["Mandate"] | Membership["ListedRole"]} ElectedRole
+ */
+
+/** The server includes people's names only if a request states its purpose, which is logged. */
 const purpose = ROLE_PURPOSES.nominations;
+
+/** The groups whose share of the elected is shown. "union" is those who have said that they are in a trade union. */
 const GROUPS = /** @type {const} */ (["women", "young", "union"]);
-const UNKNOWNS = /** @type {const} */ (["gender_unknown", "age_unknown"]);
+const UNKNOWN_COUNTS = /** @type {const} */ (["gender_unknown", "age_unknown"]);
 
 /** @type {Screen} */
 export default function nominations(context) {
@@ -45,136 +60,171 @@ export default function nominations(context) {
   const canAppoint = session.scopes.includes("membership:appoint");
   // The tab with the board is only for those who can appoint. Others, such as the nominating committee, see it here.
   const renderBoard = canAppoint ? () => nothing : createBoardCard(unit);
-  // Only the totals of this response are used. `createEndingMandatesView` reads its rows page by page.
+  // This endpoint returns the statistics together with a page of the ending mandates, which is not needed here.
   const summary = createResource(() => get("/membership/nominations", { query: { unit: unit.code, limit: 1 } }));
-  const options = /** @type {const} */ ({ variant: "primary", icon: "plus" });
-  const elect = canAppoint && button(t("nominations.elect"), () => recordElection(unit), options);
-  const addCandidate =
-    canAppoint && button(t("tasks.add.offices"), () => addWilling(unit, "offices", purpose), options);
-  return createListsScreen(
-    context,
-    t("nominations.title"),
-    [
-      { name: "nominees", open: () => createNomineesView(context), actions: elect },
-      {
-        name: "candidates",
-        open: () => createCandidatesView(unit, query.get("competence"), summary, canAppoint),
-        actions: addCandidate,
-      },
-      { name: "ending_mandates", open: () => createEndingMandatesView(unit, canAppoint), actions: elect },
-      { name: "elected_offices", open: () => createElectedOfficesView(unit, canAppoint), actions: elect },
-    ],
-    () =>
-      html`${renderBoard()}${card({ title: t("nominations.holders") }, renderResource(summary, renderHolderFacts))}`,
-  );
+  const addStyle = /** @type {const} */ ({ variant: "primary", icon: "plus" });
+  const electionButton = canAppoint && button(t("nominations.elect"), () => recordElection(unit), addStyle);
+  // A member can be willing to take "tasks", which are small voluntary jobs, or to stand for "offices".
+  const addCandidate = () => addWilling(unit, "offices", purpose);
+  const candidateButton = canAppoint && button(t("tasks.add.offices"), addCandidate, addStyle);
+  /** @type {NamedList[]} */
+  const lists = [
+    { name: "nominees", open: () => createNomineesView(context), actions: electionButton },
+    {
+      name: "candidates",
+      open: () => createCandidatesView(unit, query.get("competence"), summary, canAppoint),
+      actions: candidateButton,
+    },
+    { name: "ending_mandates", open: () => createEndingMandatesView(unit, canAppoint), actions: electionButton },
+    { name: "elected_offices", open: () => createElectedOfficesView(unit, canAppoint), actions: electionButton },
+  ];
+  const renderCardsBelow = () =>
+    html`${renderBoard()}${card({ title: t("nominations.holders") }, renderResource(summary, renderStatistics))}`;
+  return createListsScreen(context, t("nominations.title"), lists, renderCardsBelow);
 }
 
 /** @param {NamedUnit} unit */
 function createBoardCard(unit) {
-  const seats = createResource(async () => (await fetchOwnSeats(unit)).filter(isBoardSeat));
+  const boardSeats = createResource(async () => (await fetchOwnSeats(unit)).filter(isBoardSeat));
   /** @param {Seat} seat */
-  const row = (seat) => ({
+  const seatEntry = (seat) => ({
     title: seatTitle(seat),
     trailing: seat.holder ? displayName(seat.holder.contact?.name) : tag(t("roles.vacant")),
   });
-  return () =>
-    card(
-      { title: t("roles.own") },
-      renderResource(seats, (all) => itemList(all.map(row))),
-    );
+  return () => {
+    const list = renderResource(boardSeats, (seats) => itemList(seats.map(seatEntry)));
+    return card({ title: t("roles.own") }, list);
+  };
+}
+
+/**
+ * @param {(typeof GROUPS)[number]} group
+ * @param {number | null} share Null if the group is so small that its share could reveal a person.
+ */
+function formatShare(group, share) {
+  if (share === null) return null;
+  // Women and the young are shares of those whose gender or age is known. The union's share is of everybody, and is only
+  // a lower bound, because somebody who has not named a union may still be in one.
+  const textKey = group === "union" ? "nominations.at_least" : "nominations.of_known";
+  return t(textKey, { share: formatPercent(share) });
 }
 
 /** @param {Summary} summary */
-function renderHolderFacts({ holders }) {
-  /** @type {[string, string | null][]} */
-  const shares = GROUPS.filter(isInUse).map((group) => {
-    // The share is null if the group is small enough to reveal a person.
-    const share = holders[group];
-    const key = group === "union" ? "nominations.at_least" : "nominations.of_known";
-    return [t(`nominations.share.${group}`), share === null ? null : t(key, { share: formatPercent(share) })];
-  });
-  /** @type {[string, string | null][]} */
-  const unknown = UNKNOWNS.map((name) => [
-    t(`nominations.${name}`),
-    holders[name] ? formatNumber(holders[name]) : null,
-  ]);
-  return html`${descriptionList([[t("nominations.people"), formatNumber(holders.members)], ...shares, ...unknown])}
+function renderStatistics({ holders: elected }) {
+  // The organisation's configuration can turn off everything about trade unions.
+  const groups = GROUPS.filter(isInUse);
+  /** @type {[label: string, value: string | null][]} */
+  const facts = [[t("nominations.people"), formatNumber(elected.members)]];
+  for (const group of groups) {
+    facts.push([t(`nominations.share.${group}`), formatShare(group, elected[group])]);
+  }
+  for (const name of UNKNOWN_COUNTS) {
+    const count = elected[name];
+    facts.push([t(`nominations.${name}`), count ? formatNumber(count) : null]);
+  }
+  const isAnyShareWithheld = groups.some((group) => elected[group] === null);
+  return html`${descriptionList(facts)}
     <p class="soft">${t("nominations.holders_about")}</p>
-    ${shares.some(([, share]) => share === null) ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
+    ${isAnyShareWithheld ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
 }
 
 /**
- * The two lists have the name in different fields, and only a ListedRole has `started_on`.
- * @param {Mandate} mandate
+ * The two endpoints have the name in different fields. Only a `ListedRole` has `started_on`.
+ * @param {ElectedRole} row
  */
-const mandateHolderName = (mandate) => ("started_on" in mandate ? mandate.contact?.name : mandate.name);
+const holderNameOf = (row) => ("started_on" in row ? row.contact?.name : row.name);
 
-/** @type {(unit: NamedUnit, canEnd: boolean) => Column<Mandate>[]} */
-const mandateColumns = (unit, canEnd) => [
-  { label: t("roles.who"), cell: (mandate) => renderPersonLink(mandate.member_id, mandateHolderName(mandate)) },
-  { label: t("roles.role"), cell: (mandate) => withUnit(heldRoleTitle(mandate), mandate.unit, unit) },
+/**
+ * @param {NamedUnit} unit
+ * @param {boolean} canAppoint
+ * @returns {Column<ElectedRole>[]}
+ */
+const electedRoleColumns = (unit, canAppoint) => [
+  { label: t("roles.who"), cell: (row) => renderPersonLink(row.member_id, holderNameOf(row)) },
+  { label: t("roles.role"), cell: (row) => withUnit(heldRoleTitle(row), row.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
-  { label: t("nominations.until"), cell: (mandate) => renderDayCell(mandate.mandate_until) },
-  // Only an elected office has a title. The programme's roles are not ended here.
-  { cell: (mandate) => canEnd && mandate.title && renderEndMenu(mandate, mandateHolderName(mandate)) },
+  { label: t("nominations.until"), cell: (row) => renderDayCell(row.mandate_until) },
+  // Only an office with a title can be ended here. A standard role is ended on the board's tab.
+  { cell: (row) => canAppoint && row.title && renderEndMenu(row, holderNameOf(row)) },
 ];
 
-/** @type {(unit: NamedUnit, canEnd: boolean) => ListView} */
-const createEndingMandatesView = (unit, canEnd) =>
+/**
+ * @param {NamedUnit} unit
+ * @param {boolean} canAppoint
+ * @returns {ListView}
+ */
+const createEndingMandatesView = (unit, canAppoint) =>
   createPagedList(
     "ending_mandates",
     (paging) => get("/membership/nominations", { query: { unit: unit.code, ...paging }, purpose }),
-    mandateColumns(unit, canEnd),
+    electedRoleColumns(unit, canAppoint),
   );
 
-/** @type {(unit: NamedUnit, canEnd: boolean) => ListView} */
-function createElectedOfficesView(unit, canEnd) {
-  const filter = /** @type {const} */ ({ unit: unit.code, elected: true });
-  return createPagedList(
+/**
+ * @param {NamedUnit} unit
+ * @param {boolean} canAppoint
+ * @returns {ListView}
+ */
+const createElectedOfficesView = (unit, canAppoint) =>
+  createPagedList(
     "elected_offices",
-    (paging) => get("/membership/roles", { query: { ...filter, ...paging }, purpose }),
-    mandateColumns(unit, canEnd),
+    (paging) => get("/membership/roles", { query: { unit: unit.code, elected: true, ...paging }, purpose }),
+    electedRoleColumns(unit, canAppoint),
   );
+
+/**
+ * @param {NamedUnit} unit
+ * @param {boolean} canAppoint
+ */
+function candidateColumns(unit, canAppoint) {
+  const columns = createWillingColumns(unit);
+  // A column without a label has buttons, and the contact details go before those.
+  const dataColumns = columns.filter(({ label }) => label);
+  const buttonColumns = canAppoint ? columns.filter(({ label }) => !label) : [];
+  const contactColumn = { label: t("nominees.contact"), cell: renderNomineeContactCell };
+  return [...dataColumns, contactColumn, ...buttonColumns];
 }
 
 /**
- * The members who are willing to stand for an office, with links that filter them by competence.
+ * The candidates, with links that filter them by competence. A competence is a skill from the party's list, and is
+ * identified by a key.
  * @param {NamedUnit} unit
- * @param {string | null} competence
+ * @param {string | null} chosenCompetence Null shows all candidates.
  * @param {Resource<Summary>} summary
- * @param {boolean} canChange
+ * @param {boolean} canAppoint
  * @returns {ListView}
  */
-function createCandidatesView(unit, competence, summary, canChange) {
-  const columns = willingColumns(unit);
-  // A column without a label has buttons, and the contact details go before those.
-  const dataColumns = columns.filter(({ label }) => label);
-  const buttonColumns = canChange ? columns.filter(({ label }) => !label) : [];
-  const contact = { label: t("nominees.contact"), cell: renderNomineeContactCell };
-  const words = createResource(() => fetchVocabularyChoices("competence"));
-  const filter = { unit: unit.code, offices: true, competence: competence ?? undefined };
+function createCandidatesView(unit, chosenCompetence, summary, canAppoint) {
+  const columns = candidateColumns(unit, canAppoint);
+  const competenceLabels = createResource(() => fetchVocabularyChoices("competence"));
+  const filter = { unit: unit.code, offices: true, competence: chosenCompetence ?? undefined };
   const renderList = createPagedList(
     "candidates",
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
-    [...dataColumns, contact, ...buttonColumns],
+    columns,
   );
+
   /**
-   * A null `word` means all competences.
-   * @type {(word: string | null, label: string, count: number) => unknown}
+   * @param {string | null} competence Null for the link to all candidates.
+   * @param {string} label
+   * @param {number} count
    */
-  const renderLink = (word, label, count) =>
-    word === competence
-      ? html`<b aria-current="true">${label} (${count})</b>`
-      : countLink(count, currentUrlWith({ competence: word }), `${label} (${count})`);
-  // `createListsScreen` passes the number of all candidates, once it has loaded.
+  function renderFilterLink(competence, label, count) {
+    if (competence === chosenCompetence) return html`<b aria-current="true">${label} (${count})</b>`;
+    return countLink(count, currentUrlWith({ competence }), `${label} (${count})`);
+  }
+
+  // `total` is the number of all candidates, or undefined until `createListsScreen` has loaded it.
   return (total) => {
-    const groups = summary.value?.candidates ?? [];
-    const links = groups.map((group) =>
-      renderLink(group.competence, `${labelsOf([group.competence], words.value)}`, group.members),
+    const counts = summary.value?.candidates ?? []; // How many candidates have each competence.
+    const linkToAll = total === undefined ? nothing : renderFilterLink(null, t("nominations.all"), total);
+    const links = counts.map(({ competence, members }) =>
+      renderFilterLink(competence, labelsOf([competence], competenceLabels.value), members),
     );
-    const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
-      ${total === undefined ? nothing : renderLink(null, t("nominations.all"), total)}${links}</nav>`;
-    const count = competence ? groups.find((group) => group.competence === competence)?.members : total;
-    return html`${groups.length || competence ? bar : nothing}${renderList(count)}`;
+    const filterBar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
+      ${linkToAll}${links}</nav>`;
+    const hasFilterBar = counts.length > 0 || chosenCompetence;
+    const chosenCount = counts.find(({ competence }) => competence === chosenCompetence)?.members;
+    return html`${hasFilterBar ? filterBar : nothing}${renderList(chosenCompetence ? chosenCount : total)}`;
   };
 }

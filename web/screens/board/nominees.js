@@ -29,7 +29,7 @@ export function renderNomineeContactCell({ contact }) {
  * @param {Nomination} nomination
  * @param {string} unit
  */
-async function match({ id, name }, unit) {
+async function askWhichMember({ id, name }, unit) {
   const member = await pickByName(t("nominees.match_title", { name }), { unit, purpose, name });
   if (!member) return;
   const message = t("nominees.match_about", { written: name, name: member.name });
@@ -46,7 +46,7 @@ async function match({ id, name }, unit) {
 }
 
 /** @param {Nomination} nomination */
-function discard({ id, name }) {
+function askToDiscard({ id, name }) {
   const question = {
     title: t("nominees.discard_title"),
     message: t("nominees.discard_about", { name }),
@@ -80,9 +80,9 @@ export function createNomineesView({ session, unit }) {
         ? renderNomineeContactCell(nomination)
         : html`<span class="soft">${t("nominees.gone")}</span>`;
     const isOwn = nomination.nominator_id === session.subject;
-    const needsSomebodyElse = isOwn && !session.scopes.includes("membership:contacts");
-    if (needsSomebodyElse) return html`<span class="soft">${t("nominees.own")}</span>`;
-    return button(t("nominees.match"), () => match(nomination, unit.code), { ariaContext: nomination.name });
+    const mustBeMatchedBySomebodyElse = isOwn && !session.scopes.includes("membership:contacts");
+    if (mustBeMatchedBySomebodyElse) return html`<span class="soft">${t("nominees.own")}</span>`;
+    return button(t("nominees.match"), () => askWhichMember(nomination, unit.code), { ariaContext: nomination.name });
   }
   return createPagedList(
     "nominees",
@@ -95,7 +95,7 @@ export function createNomineesView({ session, unit }) {
       {
         cell: (nomination) =>
           moreMenu(
-            [button(t("nominees.discard"), () => discard(nomination), { isDestructive: true })],
+            [button(t("nominees.discard"), () => askToDiscard(nomination), { isDestructive: true })],
             nomination.name,
           ),
       },

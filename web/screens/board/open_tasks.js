@@ -1,10 +1,17 @@
-/** Creates, changes and withdraws open tasks, and gives them to members. */
+/**
+ * The dialogs in which an officer creates, changes and withdraws open tasks, and gives them to members.
+ *
+ * A task is a small voluntary job in a unit, such as making coffee at meetings. It is open while nobody holds it. Giving
+ * it to a member starts a role of the kind "local", which refers to the task.
+ *
+ * A willing member is one who has offered to take a task. Both tasks and members have `interests`, which are keys from
+ * the party's list, and a member suits a task if they share one.
+ */
 
-/** @import { ApiError } from "../../api/requests.js" */
 /** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { Name } from "../../features/roles/cells.js" */
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
-/** @import { Willing } from "./willing.js" */
+/** @import { WillingMember } from "./willing.js" */
 import { get, getAll, patch, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { getUnit } from "../../api/session.js";
@@ -18,34 +25,40 @@ import { startRoleAndNotify } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["OpenTaskResponse"]} Task */
-/** @typedef {{title: string, description: string | null, interests: string[]}} Details */
-/** @typedef {{id: string, name: Name, about: string | null | undefined}} Hit */
+/** @typedef {{title: string, description: string | null, interests: string[]}} TaskDetails */
+/** @typedef {{id: string, name: Name, description: string | null | undefined}} MemberOption */
 
+/** The server includes people's names only if a request states its purpose, which is logged. */
 const purpose = ROLE_PURPOSES.tasks;
 
-/** @param {ApiError} error */
-const explain = ({ code }) => (code === "role_taken" ? t("tasks.refused.taken") : undefined);
+const MAX_SUGGESTIONS = 50;
 
 /** @param {string} task_id */
-const withdraw = (task_id) => post("/membership/tasks/{task_id}/withdraw", { path: { task_id }, body: {} });
+const postWithdrawal = (task_id) => post("/membership/tasks/{task_id}/withdraw", { path: { task_id }, body: {} });
 
 /**
  * @param {string} heading
- * @param {Details} before
- * @param {(details: Details) => Promise<MutationResult | void>} save
+ * @param {TaskDetails} initial
+ * @param {(details: TaskDetails) => Promise<MutationResult | void>} save
  */
-function openTaskForm(heading, before, save) {
-  const interests = new InterestsField(before.interests);
-  const title = { value: before.title, maxLength: 80, hint: t("calls.task_hint"), errorMessage: t("tasks.no_contact") };
-  const texts = { hint: t("tasks.description_hint"), errorMessage: t("tasks.no_contact") };
-  const description = { value: before.description, maxLength: 1000, rows: 3, ...texts };
+function openTaskForm(heading, initial, save) {
+  const interests = new InterestsField(initial.interests);
+  // The server refuses a title or a description that contains a phone number or an e-mail address.
+  const errorMessage = t("tasks.no_contact");
+  const titleOptions = { value: initial.title, maxLength: 80, hint: t("calls.task_hint"), errorMessage };
+  const descriptionOptions = {
+    value: initial.description,
+    maxLength: 1000,
+    rows: 3,
+    hint: t("tasks.description_hint"),
+    errorMessage,
+  };
   return openFormDialog({
     title: heading,
-    fields: (f) => html`
-      ${f.input("title", t("tasks.what"), title)}
-      ${f.textarea("description", t("tasks.description"), description)}
-      ${interests.render(f, { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") })}`,
-    formatError: explain,
+    fields: (fields) => html`
+      ${fields.input("title", t("tasks.what"), titleOptions)}
+      ${fields.textarea("description", t("tasks.description"), descriptionOptions)}
+      ${interests.render(fields, { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") })}`,
     save: (values) =>
       save({
         title: values.text("title"),
@@ -60,60 +73,76 @@ export function createTask(unit) {
   const id = newId();
   return openTaskForm(t("tasks.new"), { title: "", description: null, interests: [] }, async (details) => {
     await post("/membership/tasks", { body: { id, unit: unit.code, ...details } });
-    return { successMessage: t("tasks.created", { title: details.title }), undo: () => withdraw(id) };
+    return { successMessage: t("tasks.created", { title: details.title }), undo: () => postWithdrawal(id) };
   });
 }
 
 /** @param {Task} task */
 export function changeTask({ id, title, description, interests }) {
-  /** @param {Partial<Details>} body */
-  const save = (body) => patch("/membership/tasks/{task_id}", { path: { task_id: id }, body });
-  return openTaskForm(t("tasks.change_title"), { title, description, interests }, async (details) => {
-    const { changes, earlier } = diffValues({ title, description, interests }, details);
+  const oldDetails = { title, description, interests };
+  /** @param {Partial<TaskDetails>} body */
+  const patchTask = (body) => patch("/membership/tasks/{task_id}", { path: { task_id: id }, body });
+  return openTaskForm(t("tasks.change_title"), oldDetails, async (newDetails) => {
+    // Both have only the fields that differ: `changes` with their new values, and `earlier` with their old ones.
+    const { changes, earlier } = diffValues(oldDetails, newDetails);
     if (!Object.keys(changes).length) return undefined;
-    await save(changes);
-    return { successMessage: t("tasks.changed"), rowId: id, undo: () => save(earlier) };
+    await patchTask(changes);
+    return { successMessage: t("tasks.changed"), rowId: id, undo: () => patchTask(earlier) };
   });
 }
 
 /** @param {Task} task */
-export const withdrawTask = ({ id, title }) =>
-  confirmAndMutate(
-    {
-      title: t("tasks.withdraw_title"),
-      message: t("tasks.withdraw_about", { title }),
-      confirmLabel: t("tasks.withdraw"),
-    },
-    async () => {
-      await withdraw(id);
-      return { successMessage: t("tasks.withdrawn", { title }), rowId: id };
-    },
-    explain,
-  );
+export function withdrawTask({ id, title }) {
+  const question = {
+    title: t("tasks.withdraw_title"),
+    message: t("tasks.withdraw_about", { title }),
+    confirmLabel: t("tasks.withdraw"),
+  };
+  async function withdraw() {
+    await postWithdrawal(id);
+    return { successMessage: t("tasks.withdrawn", { title }), rowId: id };
+  }
+  return confirmAndMutate(question, withdraw);
+}
 
 /**
  * @param {Task} task
  * @param {string} member_id
- * @param {Name} name
+ * @param {Name} name The member's name.
  */
-const assign = ({ id, unit, title }, member_id, name) =>
+const giveTask = ({ id, unit, title }, member_id, name) =>
   startRoleAndNotify({ member_id, unit, role: "local", task_id: id, title }, name);
 
 /**
- * Returns the newest members who want a task, those who share an interest with this one first.
- * @param {Task} task
- * @returns {Promise<Hit[]>}
+ * Returns the willing members who joined most recently. Among them, those who suit the task come first.
+ * @param {Task} task Its `member_ids` are the members who suit it.
+ * @returns {Promise<MemberOption[]>}
  */
-async function fetchSuggestions({ unit, member_ids }) {
-  const { items } = await get("/membership/willing-members", { query: { unit, tasks: true, limit: 50 }, purpose });
-  const suits = (/** @type {Willing} */ member) => member_ids.includes(member.member_id);
-  return items
-    .sort((a, b) => Number(suits(b)) - Number(suits(a)))
-    .map((member) => ({
-      id: member.member_id,
-      name: member.name,
-      about: t(suits(member) ? "tasks.suits" : "tasks.wants"),
-    }));
+async function fetchSuggestions({ unit, member_ids: suitableIds }) {
+  const query = { unit, tasks: true, limit: MAX_SUGGESTIONS };
+  const { items: members } = await get("/membership/willing-members", { query, purpose });
+  /** @param {WillingMember} member */
+  const suits = (member) => suitableIds.includes(member.member_id);
+  members.sort((a, b) => Number(suits(b)) - Number(suits(a)));
+  return members.map((member) => ({
+    id: member.member_id,
+    name: member.name,
+    description: t(suits(member) ? "tasks.suits" : "tasks.wants"),
+  }));
+}
+
+/**
+ * Searches the unit's current members by name, phone number or e-mail address.
+ * @param {string} unit
+ * @param {string} text
+ * @returns {Promise<MemberOption[] | null>} Null if the text is too short, so that the picker asks for more.
+ */
+async function searchMembers(unit, text) {
+  const query = personQuery(text);
+  if (!query) return null;
+  const { items: people } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
+  const members = people.filter((person) => !person.left_on); // The search also finds those who have left the party.
+  return members.map(({ id, contact }) => ({ id, name: contact.name, description: contact.phone ?? contact.email }));
 }
 
 /**
@@ -121,53 +150,49 @@ async function fetchSuggestions({ unit, member_ids }) {
  * @param {Task} task
  */
 export async function chooseHolder(task) {
-  /** @type {(text: string) => Promise<Hit[] | null>} */
-  const search = async (text) => {
-    if (!text) return fetchSuggestions(task);
-    const query = personQuery(text);
-    if (!query) return null;
-    const { items: members } = await post("/membership/members/search", {
-      body: { ...query, unit: task.unit },
-      purpose,
-    });
-    const present = members.filter((member) => !member.left_on);
-    return present.map(({ id, contact }) => ({ id, name: contact.name, about: contact.phone ?? contact.email }));
-  };
-  const hit = await openPicker({
+  const member = await openPicker({
     title: t("tasks.give_title", { title: task.title }),
     label: t("picker.person"),
     none: t("tasks.nobody"),
-    search,
+    search: (text) => (text ? searchMembers(task.unit, text) : fetchSuggestions(task)),
     name: ({ name }) => displayName(name),
-    description: ({ about }) => about,
+    description: ({ description }) => description,
   });
-  if (hit) await assign(task, hit.id, hit.name);
+  if (member) await giveTask(task, member.id, member.name);
 }
 
 /**
- * Lets the officer choose an open task for a member, among those of the member's unit and the units above it.
- * @param {Willing} member
+ * Returns the open tasks that a member can take: those of the member's own unit, and of the units above it up to the
+ * one on screen.
+ * @param {WillingMember} member
+ * @param {NamedUnit} unitOnScreen
+ */
+async function fetchTasksFor(member, unitOnScreen) {
+  const { ancestors } = await getUnit(member.unit);
+  const tasks = await getAll("/membership/open-tasks", { query: { unit: unitOnScreen.code } });
+  return tasks.filter((task) => task.unit === member.unit || ancestors.includes(task.unit));
+}
+
+/**
+ * Lets the officer choose an open task for a member.
+ * @param {WillingMember} member
  * @param {NamedUnit} unitOnScreen
  */
 export async function chooseTask(member, unitOnScreen) {
   /** @type {Task[] | undefined} */
   let tasks;
-  async function fetchTasks() {
-    const { ancestors } = await getUnit(member.unit);
-    const all = await getAll("/membership/open-tasks", { query: { unit: unitOnScreen.code } });
-    return all.filter((task) => task.unit === member.unit || ancestors.includes(task.unit));
-  }
-  const task = await openPicker({
+  /** @param {Task} task */
+  const suits = (task) => task.interests.some((interest) => member.interests.includes(interest));
+  const chosenTask = await openPicker({
     title: t("tasks.choose_title", { name: displayName(member.name) }),
     label: t("tasks.search"),
     none: t("tasks.no_task"),
     search: async (text) => {
-      tasks ??= await fetchTasks();
+      tasks ??= await fetchTasksFor(member, unitOnScreen);
       return tasks.filter(({ title }) => title.toLowerCase().includes(text.toLowerCase()));
     },
     name: ({ title }) => title,
-    description: ({ interests }) =>
-      interests.some((word) => member.interests.includes(word)) ? t("tasks.suits") : null,
+    description: (task) => (suits(task) ? t("tasks.suits") : null),
   });
-  if (task) await assign(task, member.member_id, member.name);
+  if (chosenTask) await giveTask(chosenTask, member.member_id, member.name);
 }

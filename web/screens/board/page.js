@@ -7,7 +7,13 @@
 import { get } from "../../api/client.js";
 import { IS_DEMO } from "../../api/session.js";
 import { appoint } from "../../features/roles/appoint.js";
-import { fetchChairSeats, fetchOwnSeats, fetchStates, isBoardSeat, seatTitle } from "../../features/roles/holders.js";
+import {
+  fetchChairSeats,
+  fetchOwnSeats,
+  fetchSignInStates,
+  isBoardSeat,
+  seatTitle,
+} from "../../features/roles/holders.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, roleTitle } from "../../texts/roles.js";
 import { html, nothing } from "../../ui/html.js";
@@ -25,11 +31,11 @@ import { t } from "./texts/index.js";
 const REFRESH_MS = 3000;
 
 /** @type {Screen} */
-export default function officers({ session, unit, query }) {
+export default function boardScreen({ session, unit, query }) {
   const ownSeats = createResource(() => fetchOwnSeats(unit));
   const chairs = createResource(() => fetchChairSeats(unit.code));
   // How each holder can sign in: with a passkey, by an invitation that is still open, or not at all.
-  const signIns = createResource(() => fetchStates(unit.code));
+  const signIns = createResource(() => fetchSignInStates(unit.code));
   const renderSignInsError = () => (signIns.error ? renderResource(signIns, () => nothing) : nothing);
   const transport = createResource(() => get("/mail/transport", {}));
   const renderContact = createContactCard(unit.code);

@@ -38,7 +38,7 @@ export function createPublicPageCards({ code, kind }) {
   const uploaded = createResource(() => get("/membership/units/{code}/picture", { path }));
   const page = kind === "branch" && createResource(() => get("/membership/units/{code}/public-page", { path }));
   /** @param {Membership["PictureResponse"]} response */
-  const showPicture = ({ picture }) =>
+  const renderPicture = ({ picture }) =>
     renderPictureCard(
       {
         picture,
@@ -51,5 +51,5 @@ export function createPublicPageCards({ code, kind }) {
       t("picture.of_unit"),
     );
   return () => html`<div class="split">
-    ${renderResource(uploaded, showPicture)}${page ? renderResource(page, (shown) => renderMembersCard(code, shown)) : nothing}</div>`;
+    ${renderResource(uploaded, renderPicture)}${page ? renderResource(page, (shown) => renderMembersCard(code, shown)) : nothing}</div>`;
 }

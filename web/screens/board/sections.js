@@ -14,6 +14,7 @@ import { t } from "./texts/index.js";
 
 /** @typedef {keyof Membership["TaskCounts"]} ListName */
 /** @typedef {(total: number | undefined) => Content} ListView */
+/** @typedef {{name: ListName, open: () => ListView, actions: Content}} NamedList */
 
 await loadStyles(new URL("roles.css", import.meta.url));
 
@@ -21,12 +22,12 @@ await loadStyles(new URL("roles.css", import.meta.url));
  * Starts to load a list, page by page.
  * @template {{id: string} | {member_id: string}} Row
  * @param {ListName} name
- * @param {(paging: {limit: number, cursor: string | undefined}) => Promise<{items: Row[], next?: string | null}>} read
+ * @param {(paging: {limit: number, cursor: string | undefined}) => Promise<{items: Row[], next?: string | null}>} fetchPage
  * @param {Column<Row>[]} columns
  * @returns {ListView}
  */
-export function createPagedList(name, read, columns) {
-  const rows = createPagedResource((cursor) => read({ limit: 50, cursor }));
+export function createPagedList(name, fetchPage, columns) {
+  const rows = createPagedResource((cursor) => fetchPage({ limit: 50, cursor }));
   const key = (/** @type {Row} */ row) => ("id" in row ? row.id : row.member_id);
   const table = new Table({
     label: t(`tasks.list.${name}`),
@@ -41,12 +42,12 @@ export function createPagedList(name, read, columns) {
  * A tab with several lists. Only the chosen list is opened, so only its names are read.
  * @param {Context} context
  * @param {string} tabTitle
- * @param {{name: ListName, open: () => ListView, actions: Content}[]} lists
- * @param {() => Content} [below]
+ * @param {NamedList[]} lists
+ * @param {() => Content} [renderBelow]
  */
-export function createListsScreen({ session, unit, query }, tabTitle, lists, below) {
+export function createListsScreen({ session, unit, query }, tabTitle, lists, renderBelow) {
   const chosen = lists.find(({ name }) => name === query.get("list")) ?? lists[0];
-  const view = chosen?.open();
+  const renderList = chosen?.open();
   const title = session.scopes.includes("membership:appoint") ? t("place.board") : tabTitle;
   const counts = createResource(() => get("/membership/tasks/counts", { query: { unit: unit.code } }));
   const entries = () =>
@@ -60,7 +61,7 @@ export function createListsScreen({ session, unit, query }, tabTitle, lists, bel
     page(
       { title, tabTitle },
       html`<div class="toolbar">${listMenu(t("shell.list"), entries())}${chosen?.actions || nothing}</div>
-        ${card({}, chosen && view?.(counts.value?.[chosen.name]))}
-        ${below?.()}`,
+        ${card({}, chosen && renderList?.(counts.value?.[chosen.name]))}
+        ${renderBelow?.()}`,
     );
 }

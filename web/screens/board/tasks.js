@@ -23,7 +23,7 @@ import { mentorLists } from "./mentors.js";
 import { changeTask, chooseHolder, chooseTask, createTask, withdrawTask } from "./open_tasks.js";
 import { createListsScreen, createPagedList } from "./sections.js";
 import { t } from "./texts/index.js";
-import { addWilling, willingColumns } from "./willing.js";
+import { addWilling, createWillingColumns } from "./willing.js";
 
 const purpose = ROLE_PURPOSES.tasks;
 
@@ -31,13 +31,13 @@ const purpose = ROLE_PURPOSES.tasks;
 export default function tasks(context) {
   const { unit } = context;
   const options = /** @type {const} */ ({ variant: "primary", icon: "plus" });
-  const create = button(t("tasks.new"), () => createTask(unit), options);
-  const add = button(t("tasks.add.tasks"), () => addWilling(unit, "tasks", purpose), options);
+  const newTaskButton = button(t("tasks.new"), () => createTask(unit), options);
+  const addWillingButton = button(t("tasks.add.tasks"), () => addWilling(unit, "tasks", purpose), options);
   return createListsScreen(context, t("tab.tasks"), [
-    { name: "open_tasks", open: () => createOpenTasksView(unit), actions: create },
-    { name: "willing", open: () => createWillingView(unit), actions: add },
-    { name: "held_tasks", open: () => createHeldTasksView(unit, { isCurrent: true }), actions: create },
-    { name: "ended_tasks", open: () => createHeldTasksView(unit, { isCurrent: false }), actions: create },
+    { name: "open_tasks", open: () => createOpenTasksView(unit), actions: newTaskButton },
+    { name: "willing", open: () => createWillingView(unit), actions: addWillingButton },
+    { name: "held_tasks", open: () => createHeldTasksView(unit, { isCurrent: true }), actions: newTaskButton },
+    { name: "ended_tasks", open: () => createHeldTasksView(unit, { isCurrent: false }), actions: newTaskButton },
     ...mentorLists(unit),
   ]);
 }
@@ -69,7 +69,7 @@ function renderTaskButtons(task) {
 
 /** @param {NamedUnit} unit */
 function createOpenTasksView(unit) {
-  const words = createResource(() => fetchVocabularyChoices("interest"));
+  const interestChoices = createResource(() => fetchVocabularyChoices("interest"));
   return createPagedList(
     "open_tasks",
     (paging) => get("/membership/open-tasks", { query: { unit: unit.code, ...paging } }),
@@ -78,7 +78,7 @@ function createOpenTasksView(unit) {
         label: t("tasks.task"),
         cell: (task) => html`${withUnit(task.title, task.unit, unit)}${renderDescription(task)}`,
       },
-      { label: t("tasks.interests"), cell: (task) => labelsOf(task.interests, words.value) },
+      { label: t("tasks.interests"), cell: (task) => labelsOf(task.interests, interestChoices.value) },
       { label: t("tasks.suitable"), cell: renderSuitableCell },
       { cell: renderTaskButtons },
     ],
@@ -90,7 +90,7 @@ const createWillingView = (unit) =>
   createPagedList(
     "willing",
     (paging) => get("/membership/willing-members", { query: { unit: unit.code, tasks: true, ...paging }, purpose }),
-    willingColumns(unit, (member) =>
+    createWillingColumns(unit, (member) =>
       button(t("tasks.choose"), () => chooseTask(member, unit), {
         variant: "tertiary",
         ariaContext: displayName(member.name),

@@ -20,20 +20,20 @@ import { createResource, createStaticResource, renderResource } from "../../ui/r
 import { chooseMember } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {Membership["WillingMember"]} Willing */
+/** @typedef {Membership["WillingMember"]} WillingMember */
 /** @typedef {"tasks" | "offices"} Wish */
 
 const WISHES = /** @type {const} */ (["tasks", "offices"]);
 
 /**
  * @param {NamedUnit} unit
- * @param {(member: Willing) => unknown} [firstButton]
- * @returns {Column<Willing>[]}
+ * @param {(member: WillingMember) => unknown} [renderExtraButton]
+ * @returns {Column<WillingMember>[]}
  */
-export function willingColumns(unit, firstButton) {
+export function createWillingColumns(unit, renderExtraButton) {
   const interests = createResource(() => fetchVocabularyChoices("interest"));
   const competences = createResource(() => fetchVocabularyChoices("competence"));
-  /** @param {Willing} member */
+  /** @param {WillingMember} member */
   const renderChange = (member) =>
     button(t("tasks.change"), () => openWishes(member, member.name), {
       variant: "tertiary",
@@ -48,7 +48,7 @@ export function willingColumns(unit, firstButton) {
     { label: t("tasks.competences"), cell: (member) => labelsOf(member.competences, competences.value) },
     { label: t("tasks.holds"), cell: ({ held_roles: count }) => (count ? t("tasks.held", { count }) : null) },
     { label: t("tasks.agreed_on"), cell: (member) => renderDayCell(member.consent_at) },
-    { cell: (member) => [firstButton?.(member), renderChange(member)] },
+    { cell: (member) => [renderExtraButton?.(member), renderChange(member)] },
   ];
 }
 
@@ -79,7 +79,7 @@ function openWishes({ member_id, unit }, name, added) {
     };
   });
   /** @param {Membership["WillingnessRequest"]} body */
-  const save = (body) => put("/membership/members/{member_id}/willingness", { path: { member_id }, body });
+  const putWishes = (body) => put("/membership/members/{member_id}/willingness", { path: { member_id }, body });
   const choices = WISHES.map((value) => ({ value, label: t(`tasks.wish.${value}`) }));
   return openFormDialog({
     title: displayName(name),
@@ -92,8 +92,8 @@ function openWishes({ member_id, unit }, name, added) {
       const before = stored.value;
       if (!before) throw new ValidationError({ wishes: t("error.not_saved") });
       const wishes = values.all("wishes");
-      await save({ tasks: wishes.includes("tasks"), offices: wishes.includes("offices"), consent_at });
-      return { successMessage: t("tasks.wishes_saved", { name: displayName(name) }), undo: () => save(before) };
+      await putWishes({ tasks: wishes.includes("tasks"), offices: wishes.includes("offices"), consent_at });
+      return { successMessage: t("tasks.wishes_saved", { name: displayName(name) }), undo: () => putWishes(before) };
     },
   });
 }

@@ -33,7 +33,7 @@ export default {
     "Another member had this address too, and may still read it. Check that it is the member's own before you go on.",
   "roles.appoint_title": "Appoint {name}",
   "roles.appointed": "{name} is now {role} in {unit}.",
-  "roles.succeeded": "{name} is now {role} in {unit}, after {other}.",
+  "roles.appointed_after": "{name} is now {role} in {unit}, after {other}.",
   "roles.handed_over": "You have handed over the role.",
   "roles.held_by": "Present {role}: {names}",
   "roles.only_one": "The unit can have only one {role}.",

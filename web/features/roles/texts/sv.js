@@ -31,7 +31,7 @@ export default {
     "En annan medlem har haft samma adress, och kanske läser den än. Stäm av att den är medlemmens egen innan du går vidare.",
   "roles.appoint_title": "Utse {name}",
   "roles.appointed": "{name} är nu {role} i {unit}.",
-  "roles.succeeded": "{name} är nu {role} i {unit}, efter {other}.",
+  "roles.appointed_after": "{name} är nu {role} i {unit}, efter {other}.",
   "roles.handed_over": "Du har lämnat över uppdraget.",
   "roles.held_by": "Nuvarande {role}: {names}",
   "roles.only_one": "Enheten kan bara ha en {role}.",

@@ -22,15 +22,15 @@ const FOLLOW_UP_DAYS = 30;
  * @param {string} id
  * @param {string} day
  */
-const end = (id, day) =>
+const endAgreement = (id, day) =>
   post("/membership/support-agreements/{agreement_id}/end", { path: { agreement_id: id }, body: { ended_on: day } });
 
 /** @param {string} id */
-const reopen = (id) =>
+const reopenAgreement = (id) =>
   post("/membership/support-agreements/{agreement_id}/reopen", { path: { agreement_id: id }, body: {} });
 
 /** @param {string} id */
-const discard = (id) =>
+const voidAgreement = (id) =>
   post("/membership/support-agreements/{agreement_id}/void", { path: { agreement_id: id }, body: {} });
 
 /** @param {Unit} unit */
@@ -45,7 +45,7 @@ export function addAgreement(unit) {
     save: async (values) => {
       const body = { id, unit: unit.code, agreed_on: day, text: values.text("text"), until: values.text("until") };
       await post("/membership/support-agreements", { body });
-      return { successMessage: t("units.agreed"), undo: () => discard(id) };
+      return { successMessage: t("units.agreed"), undo: () => voidAgreement(id) };
     },
   });
 }
@@ -57,11 +57,11 @@ export function addAgreement(unit) {
 const toggle = ({ id, ended_on }) =>
   runMutation(async () => {
     if (ended_on) {
-      await reopen(id);
-      return { successMessage: t("units.reopened"), undo: () => end(id, ended_on) };
+      await reopenAgreement(id);
+      return { successMessage: t("units.reopened"), undo: () => endAgreement(id, ended_on) };
     }
-    await end(id, today());
-    return { successMessage: t("units.ended"), undo: () => reopen(id) };
+    await endAgreement(id, today());
+    return { successMessage: t("units.ended"), undo: () => reopenAgreement(id) };
   });
 
 /** @param {Agreement} agreement */
@@ -72,7 +72,7 @@ async function askAndDiscard({ id }) {
     confirmLabel: t("units.discard"),
   };
   await confirmAndMutate(question, async () => {
-    await discard(id);
+    await voidAgreement(id);
     return { successMessage: t("units.discarded") };
   });
 }
@@ -85,14 +85,14 @@ function renderActions(agreement, session) {
   const ariaContext = agreement.text?.slice(0, 60) ?? formatDay(agreement.agreed_on);
   // An agreement can count towards a district's commitment (`counted_for`). The supported unit cannot then remove it.
   const canDiscard = !agreement.counted_for || agreement.unit !== session.unit.code;
-  const remove = () => askAndDiscard(agreement);
+  const discard = () => askAndDiscard(agreement);
   return html`
     ${
       agreement.ended_on
         ? button(t("units.reopen"), () => toggle(agreement), { variant: "tertiary", ariaContext })
         : button(t("units.end"), () => toggle(agreement), { icon: "check", ariaContext })
     }
-    ${moreMenu([canDiscard && button(t("units.discard"), remove, { isDestructive: true })], ariaContext)}`;
+    ${moreMenu([canDiscard && button(t("units.discard"), discard, { isDestructive: true })], ariaContext)}`;
 }
 
 /** @param {Agreement} agreement */
@@ -105,7 +105,7 @@ const renderState = ({ ended_on, until }) =>
  * Orders the open ones first, by the day to follow them up.
  * @param {Agreement} agreement
  */
-const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : Date.parse(agreement.until));
+const sortKey = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : Date.parse(agreement.until));
 
 /**
  * Loads the agreements with a unit and the units below it, and returns the function that renders them.
@@ -115,7 +115,7 @@ const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : D
 export function createAgreementList(unit, session) {
   const agreements = createResource(async () => {
     const all = await getAll("/membership/support-agreements", { query: { unit } });
-    return all.sort((first, second) => urgency(first) - urgency(second));
+    return all.sort((first, second) => sortKey(first) - sortKey(second));
   });
   /** @param {Agreement} agreement */
   const renderAgreementCell = (agreement) => html`
@@ -133,7 +133,7 @@ export function createAgreementList(unit, session) {
         cell: (agreement) => html`<span class="nowrap">${formatDay(agreement.agreed_on)}</span>`,
         sortBy: (agreement) => agreement.agreed_on,
       },
-      { label: t("units.state"), cell: renderState, sortBy: urgency },
+      { label: t("units.state"), cell: renderState, sortBy: sortKey },
       { cell: (agreement) => renderActions(agreement, session) },
     ],
   });

@@ -14,7 +14,10 @@ import { confirmAndMutate } from "../../../ui/mutation.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
-/** @typedef {Membership["NeedResponse"]} Association */
+/**
+ * An association's row in the table of units. Its `unit` is its code.
+ * @typedef {Membership["NeedResponse"]} Association
+ */
 
 export const hasAssociations = "association" in programme.levels;
 
@@ -27,13 +30,13 @@ export const patchUnit = (code, changes) =>
  * @param {{parent: string} | {kind: Access["PlacedUnit"]["kind"]}} query
  * @param {string} code
  * @param {string} name
- * @param {string} sentence The error's text.
+ * @param {string} errorMessage The error's text.
  */
-export async function checkNameIsFree(query, code, name, sentence) {
+export async function checkNameIsFree(query, code, name, errorMessage) {
   const units = await getAll("/membership/units", { query });
   const otherUnits = units.filter((unit) => unit.open && unit.code !== code);
   const isTaken = otherUnits.some((unit) => unit.name.toLowerCase() === name.toLowerCase());
-  if (isTaken) throw new ValidationError({ name: sentence });
+  if (isTaken) throw new ValidationError({ name: errorMessage });
 }
 
 /**
@@ -71,7 +74,7 @@ const rename = (branch, { unit: code, name }) =>
   });
 
 /** @param {Association} association */
-const explainMembers = ({ unit, name, members }) =>
+const explainWhyNotClosable = ({ unit, name, members }) =>
   openDialog(
     t("associations.not_empty", { name }),
     (close) => html`
@@ -84,7 +87,7 @@ const explainMembers = ({ unit, name, members }) =>
 
 /** @param {Association} association */
 function closeDown(association) {
-  if (association.members) return explainMembers(association);
+  if (association.members) return explainWhyNotClosable(association);
   const { unit, name } = association;
   return confirmAndMutate(
     {
@@ -104,14 +107,14 @@ function closeDown(association) {
  * @param {string} branch
  * @param {"primary" | "secondary"} variant
  */
-export const createButton = (branch, variant) =>
+export const renderAddAssociationButton = (branch, variant) =>
   button(t("associations.new"), () => create(branch), { variant, icon: "plus" });
 
 /**
  * @param {string} branch
  * @param {Association} association
  */
-export const renderAssociationButtons = (branch, association) =>
+export const renderAssociationMenu = (branch, association) =>
   moreMenu(
     [
       button(t("associations.rename"), () => rename(branch, association)),

@@ -10,9 +10,9 @@ import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { createAgreementList } from "./agreements.js";
 import { hasAssociations } from "./associations.js";
-import { loadNeeds, needTable } from "./needs.js";
+import { createUnitTable, loadNeeds } from "./needs.js";
 import { renderAddButton } from "./reorganise.js";
-import { loadUndone, renderUndoneNotice } from "./undone.js";
+import { loadOverdueToDos, renderOverdueNotice } from "./undone.js";
 
 const LISTS = /** @type {const} */ (["all", "support", "undone", "agreements"]);
 
@@ -20,25 +20,27 @@ const LISTS = /** @type {const} */ (["all", "support", "undone", "agreements"]);
 export default function units({ session, unit, query }) {
   const list = LISTS.find((listName) => listName === query.get("list")) ?? "all";
   const needs = loadNeeds(unit.code);
-  const undone = loadUndone(unit.code);
+  const overdueToDos = loadOverdueToDos(unit.code);
   const listed = () => ({
     all: needs.value,
     support: needs.value?.filter((childUnit) => childUnit.need > 0),
-    undone: undone.value && needs.value?.filter((childUnit) => undone.value?.toDosByUnit.get(childUnit.unit)?.length),
+    undone:
+      overdueToDos.value &&
+      needs.value?.filter((childUnit) => overdueToDos.value?.toDosByUnit.get(childUnit.unit)?.length),
     agreements: undefined,
   });
   const isBranch = unit.kind === "branch";
   const none = isBranch && hasAssociations ? "associations.none" : "units.none";
-  const table = needTable(
+  const table = createUnitTable(
     t(list === "all" ? none : list === "undone" ? "units.nothing_undone" : "units.all_well"),
     unit,
-    undone,
+    overdueToDos,
   );
   function renderUnitTable() {
     const shown = listed()[list];
     // Without all facts, an empty list must not say that nothing is undone.
-    const isUnknown = list === "undone" && !shown?.length && undone.value?.missing.length;
-    return html`${renderUndoneNotice(undone)}${shown && !isUnknown ? table.render(shown) : nothing}`;
+    const isUnknown = list === "undone" && !shown?.length && overdueToDos.value?.missing.length;
+    return html`${renderOverdueNotice(overdueToDos)}${shown && !isUnknown ? table.render(shown) : nothing}`;
   }
   const renderBreakDown = () =>
     needs.value?.length ? renderBreakDownButton(unit.code, isBranch ? "secondary" : "primary") : null;

@@ -11,9 +11,9 @@ import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
 import { openPicker } from "../../../ui/pickers.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { checkNameIsFree, createButton, hasAssociations, patchUnit } from "./associations.js";
+import { checkNameIsFree, hasAssociations, patchUnit, renderAddAssociationButton } from "./associations.js";
 
-/** @typedef {Access["PlacedUnit"]} Placed */
+/** @typedef {Access["PlacedUnit"]} PlacedUnit */
 
 const POLL_MS = 200;
 const MAX_POLLS = 25;
@@ -22,7 +22,7 @@ const MAX_POLLS = 25;
  * Membership stores a unit's change, but the unit's page reads its heading from the access service, which learns of the
  * change a moment later. This waits for that, and gives up silently after five seconds.
  * @param {string} code
- * @param {(unit: Placed) => boolean} isChanged
+ * @param {(unit: PlacedUnit) => boolean} isChanged
  */
 async function waitForUnit(code, isChanged) {
   for (let poll = 0; poll < MAX_POLLS; poll++) {
@@ -35,7 +35,7 @@ async function waitForUnit(code, isChanged) {
 const setName = (code, name) => patchUnit(code, { name }).then(() => waitForUnit(code, (unit) => unit.name === name));
 
 /**
- * Returns a code that is readable in the unit's public address, and that no other unit has.
+ * Returns a code that is readable in the unit's public URL, and that no other unit has.
  * @param {string} name
  */
 function codeOf(name) {
@@ -76,7 +76,7 @@ function create(kind, parent) {
   });
 }
 
-/** @param {Placed} unit */
+/** @param {PlacedUnit} unit */
 const rename = ({ code, kind, name }) =>
   openFormDialog({
     title: t("associations.rename"),
@@ -91,7 +91,7 @@ const rename = ({ code, kind, name }) =>
 /**
  * Lets the user choose an open unit.
  * @param {string} title
- * @param {{kind: Placed["kind"], parent?: string}} query
+ * @param {{kind: PlacedUnit["kind"], parent?: string}} query
  * @param {string | undefined} except
  */
 function pickOther(title, query, except) {
@@ -107,7 +107,7 @@ function pickOther(title, query, except) {
   });
 }
 
-/** @param {Placed} unit */
+/** @param {PlacedUnit} unit */
 async function move({ code, name, ancestors: [parent] }) {
   const target = await pickOther(t("reorganise.move_to", { name }), { kind: "district" }, parent);
   if (!target) return;
@@ -128,7 +128,7 @@ async function move({ code, name, ancestors: [parent] }) {
 }
 
 /**
- * @param {Placed} unit
+ * @param {PlacedUnit} unit
  * @param {string} roleUnit The unit of the user's role.
  */
 async function merge({ code, kind, name }, roleUnit) {
@@ -147,17 +147,17 @@ async function merge({ code, kind, name }, roleUnit) {
       await post("/membership/units/{code}/merge", { path: { code }, body: { into: target.code } });
       return navigateWithToast(buildUrl(`/units/${target.code}`), t("reorganise.merged", names));
     },
-    ({ code }) => (code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined),
+    (error) => (error.code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined),
   );
 }
 
 /**
  * The button that adds a unit one level down, if the programme has such a level.
  * @param {{code: string, kind: string}} parent
- * @param {"primary" | "secondary"} variant The look of a branch's button. Adding a higher unit is rare.
+ * @param {"primary" | "secondary"} variant The style of the button that adds an association. Adding a higher unit is rare.
  */
 export function renderAddButton({ code, kind }, variant) {
-  if (kind === "branch") return hasAssociations ? createButton(code, variant) : nothing;
+  if (kind === "branch") return hasAssociations ? renderAddAssociationButton(code, variant) : nothing;
   if (kind !== "party" && kind !== "district") return nothing;
   const level = kind === "party" ? "district" : "branch";
   return button(t(`reorganise.new_${level}`), () => create(level, code), { icon: "plus" });
@@ -165,7 +165,7 @@ export function renderAddButton({ code, kind }, variant) {
 
 /**
  * What the user can do with a district or a branch. A move or a merge needs a role above both units.
- * @param {Placed} unit
+ * @param {PlacedUnit} unit
  * @param {string} roleUnit The unit of the user's role.
  */
 export function renderReorganiseButtons(unit, roleUnit) {

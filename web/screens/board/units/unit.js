@@ -1,6 +1,22 @@
-/** `/units/{code}`: one unit's main goals, state, officers, agreements and the units below it. */
+/**
+ * `/units/{code}`: the page on which an officer sees how a unit is doing, in order to support it. Units form a tree: the
+ * party has districts, a district has branches, and a branch can have associations. The page shows:
+ *
+ * - The unit's main goals.
+ * - Its state, from the membership service's `UnitSummary`: its members, its last activity, and any reasons why it needs
+ *   support, such as a vacant role.
+ * - Its officers, who hold the roles that grant permissions.
+ * - Its overdue to-dos, which have waited for more than a week.
+ * - Its support agreements, which are notes of what it has agreed with a unit above it.
+ * - The units directly below it.
+ *
+ * Three units are involved. For example, an officer of the party (`session.unit`) has chosen the district Skåne in the
+ * menu (`menuUnit`), and opens the page of the branch Malmö (`unit`).
+ */
 
-/** @import { Screen } from "../../../types.js" */
+/** @import { Screen, Session } from "../../../types.js" */
+/** @import { Table } from "../../../ui/table.js" */
+/** @import { OverdueToDos } from "./undone.js" */
 import { get, getAll } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
 import { getUnit, holdsScope } from "../../../api/session.js";
@@ -27,150 +43,172 @@ import { createResource, renderResource } from "../../../ui/resource.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { addAgreement, createAgreementList } from "./agreements.js";
-import { formatChange, lastActive, needTable, renderReasons, unitUrl } from "./needs.js";
+import { createUnitTable, formatChange, formatLastActive, renderReasons, unitUrl } from "./needs.js";
 import { renderAddButton, renderReorganiseButtons } from "./reorganise.js";
-import { loadUndone, renderUndoneCard } from "./undone.js";
+import { loadOverdueToDos, renderOverdueCard } from "./undone.js";
 
+/** @typedef {Membership["NeedResponse"]} UnitSummary */
+
+/**
+ * A unit with its `ancestors`, which are the codes of the units above it, the nearest first.
+ * @typedef {Access["PlacedUnit"]} PlacedUnit
+ */
+
+/** The server includes contact details only if a request states its purpose, which is logged. */
 const PURPOSE = storedText("purpose.support");
 
 /**
- * Returns the holders of the unit's own roles, with their contact details.
- * @param {string} unit
+ * Returns the unit's officers with their contact details, in the usual order of their roles.
+ * @param {string} unitCode
  */
-async function getOfficers(unit) {
-  const query = { unit, officers: true, own: true, open: true };
-  const holders = await getAll("/membership/roles", { query, purpose: PURPOSE });
-  return holders.sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
+async function fetchOfficers(unitCode) {
+  // `own` leaves out the units below, and `open` leaves out the roles that have ended.
+  const query = { unit: unitCode, officers: true, own: true, open: true };
+  const officers = await getAll("/membership/roles", { query, purpose: PURPOSE });
+  return officers.sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
 }
 
 /**
- * Returns the tag of a vacant role. For a user who may appoint, it opens the unit's board.
- * @param {string} unit
+ * For a user who may appoint, the tag links to the screen for that.
+ * @param {string} unitCode
  */
-function renderVacantTag(unit) {
+function renderVacantTag(unitCode) {
   const text = t("units.vacant");
-  const boardLink = html`<a href=${buildUrl("/roles", { unit })}>${text}</a>`;
-  return tag(holdsScope("membership:appoint") ? boardLink : text, "warning");
+  const link = html`<a href=${buildUrl("/roles", { unit: unitCode })}>${text}</a>`;
+  return tag(holdsScope("membership:appoint") ? link : text, "warning");
 }
 
 /**
- * @param {string} unit
- * @param {Awaited<ReturnType<typeof getOfficers>>} officers
- * @param {string[]} vacancies
+ * @param {string} unitCode
+ * @param {Membership["ListedRole"][]} officers
+ * @param {string[]} vacantRoles
  */
-function renderRoles(unit, officers, vacancies) {
-  const entries = [
-    ...officers.map(({ member_id, role, contact }) => ({
-      title: renderPersonLink(member_id, contact?.name),
-      description: roleTitle(role),
-      trailing: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
-    })),
-    ...vacancies.map((role) => ({ title: roleTitle(role), trailing: renderVacantTag(unit) })),
-  ];
+function renderOfficers(unitCode, officers, vacantRoles) {
+  const officerEntries = officers.map(({ member_id, role, contact }) => ({
+    title: renderPersonLink(member_id, contact?.name),
+    description: roleTitle(role),
+    trailing: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
+  }));
+  const vacancyEntries = vacantRoles.map((role) => ({ title: roleTitle(role), trailing: renderVacantTag(unitCode) }));
+  const entries = [...officerEntries, ...vacancyEntries];
   return entries.length ? itemList(entries) : emptyState(t("units.no_officers"));
 }
 
-/** @param {Membership["NeedResponse"]} need */
-const vacantRoles = ({ lacks_chair, vacancies }) => (lacks_chair ? [FIRST_LEADER, ...vacancies] : vacancies);
+/**
+ * The server reports a missing chair separately from the other vacancies. `FIRST_LEADER` is the chair's role.
+ * @param {UnitSummary} summary
+ */
+const vacantRolesOf = ({ lacks_chair, vacancies }) => (lacks_chair ? [FIRST_LEADER, ...vacancies] : vacancies);
 
-/** @type {(need: Membership["NeedResponse"], kind: string) => unknown} */
-const renderState = (need, kind) => html`
-  ${renderReasons(need, kind)}
+/**
+ * @param {UnitSummary} summary
+ * @param {string} unitKind
+ */
+const renderSummary = (summary, unitKind) => html`
+  ${renderReasons(summary, unitKind)}
   ${descriptionList([
-    [t("units.members"), formatNumber(need.members)],
-    [t("units.change"), formatChange(need)],
-    [t("units.last_active"), lastActive(need)],
+    [t("units.members"), formatNumber(summary.members)],
+    [t("units.change"), formatChange(summary)],
+    [t("units.last_active"), formatLastActive(summary)],
   ])}`;
 
 /**
- * Leads to the parent's page if the parent lies below the chosen unit, and otherwise to the chosen unit's list of units.
- * @param {Access["PlacedUnit"]} placed
- * @param {string} chosen The unit that is chosen in the menu.
+ * Leads to the parent's page if the parent lies below the menu's unit, and otherwise to the list of units.
+ * @param {PlacedUnit} unit
+ * @param {string} menuUnitCode
  */
-function wayBack({ ancestors, parent_name }, chosen) {
-  const [parent, ...aboveParent] = ancestors;
-  if (parent && parent_name && aboveParent.includes(chosen)) return { label: parent_name, href: unitUrl(parent) };
+function backLink({ ancestors, parent_name: parentName }, menuUnitCode) {
+  const [parentCode, ...codesAboveParent] = ancestors;
+  const isParentBelowMenuUnit = codesAboveParent.includes(menuUnitCode);
+  if (parentCode && parentName && isParentBelowMenuUnit) return { label: parentName, href: unitUrl(parentCode) };
   return { label: t("units.title"), href: buildUrl("/units") };
 }
 
 /**
- * Returns the function that renders the units below. Without any, the card is rendered only if the user can add one.
- * @param {import("./undone.js").Undone} undone
+ * Returns the function that renders the units below. Without any, the card is rendered only if one can be added.
+ * @param {OverdueToDos} overdueToDos Each row of the table lists its own unit's.
+ * @returns {(unit: PlacedUnit, childUnits: UnitSummary[]) => unknown}
  */
-function createUnitsBelowCard(undone) {
-  /** @type {ReturnType<typeof needTable> | undefined} */
+function createUnitsBelowCard(overdueToDos) {
+  /** @type {Table<UnitSummary> | undefined} */
   let table;
-  /** @type {(shown: Access["PlacedUnit"], below: Membership["NeedResponse"][]) => unknown} */
-  return (shown, below) => {
-    const add = renderAddButton(shown, "secondary");
-    if (add === nothing && !below.length) return nothing;
-    table ??= needTable(t(shown.kind === "branch" ? "associations.none" : "units.none"), shown, undone);
-    const actions = html`${below.length ? renderBreakDownButton(shown.code, "secondary") : nothing}${add}`;
-    return card({ title: t("units.below"), actions }, table.render(below));
+  return (unit, childUnits) => {
+    const addButton = renderAddButton(unit, "secondary");
+    if (addButton === nothing && !childUnits.length) return nothing;
+    const emptyText = t(unit.kind === "branch" ? "associations.none" : "units.none");
+    table ??= createUnitTable(emptyText, unit, overdueToDos);
+    // This button opens the screen that divides the unit's targets among the units below.
+    const targetsButton = childUnits.length ? renderBreakDownButton(unit.code, "secondary") : nothing;
+    return card({ title: t("units.below"), actions: html`${targetsButton}${addButton}` }, table.render(childUnits));
   };
 }
 
 /**
- * Loads what the page shows below its heading, and returns the function that renders it.
+ * Starts to load what the page shows below its heading, and returns the function that renders it.
  * @param {string} code
- * @param {Parameters<Screen>[0]["session"]} session
+ * @param {Session} session
+ * @returns {(unit: PlacedUnit) => unknown}
  */
 function createDetailsView(code, session) {
-  const board = createResource(() => get("/metrics/goals", { query: { unit: code } }));
-  const goals = mainGoals(board);
-  const need = createResource(() => get("/membership/units/{code}/support-need", { path: { code } }));
-  const officers = createResource(() => getOfficers(code));
+  const scoreboard = createResource(() => get("/metrics/goals", { query: { unit: code } }));
+  const goalsView = mainGoals(scoreboard);
+  const summary = createResource(() => get("/membership/units/{code}/support-need", { path: { code } }));
+  const officers = createResource(() => fetchOfficers(code));
   const renderAgreements = createAgreementList(code, session);
-  const undone = loadUndone(code);
-  const renderUnitsBelow = createUnitsBelowCard(undone);
-  const renderOfficerCard = () =>
-    card(
-      { title: t("units.officers") },
-      renderResource(officers, (all) => renderRoles(code, all, need.value ? vacantRoles(need.value) : [])),
-    );
+  const overdueToDos = loadOverdueToDos(code);
+  const renderUnitsBelow = createUnitsBelowCard(overdueToDos);
+
+  /** @param {PlacedUnit} unit */
+  function renderStateCard(unit) {
+    const content = renderResource(summary, (loaded) => renderSummary(loaded, unit.kind));
+    return card({ title: t("units.state") }, content);
+  }
+
+  function renderOfficerCard() {
+    const vacantRoles = summary.value ? vacantRolesOf(summary.value) : [];
+    const content = renderResource(officers, (loaded) => renderOfficers(code, loaded, vacantRoles));
+    return card({ title: t("units.officers") }, content);
+  }
+
   const renderAgreementCard = () => card({ title: t("units.list.agreements") }, renderAgreements());
-  /** @param {Access["PlacedUnit"]} shown */
-  const renderMeasured = (shown) => html`
-    ${renderResource(board, goals.render)}
-    <div class="columns">
-      ${card(
-        { title: t("units.state") },
-        renderResource(need, (value) => renderState(value, shown.kind)),
-      )}
-      ${renderOfficerCard()}
-    </div>
-    ${renderUndoneCard(undone, code)}
-    ${renderAgreementCard()}
-    ${need.value ? renderUnitsBelow(shown, need.value.children) : nothing}`;
-  return (/** @type {Access["PlacedUnit"]} */ shown) =>
-    isMeasured(shown)
-      ? renderMeasured(shown)
-      : html`${renderNotMeasured()}${renderOfficerCard()}${renderAgreementCard()}`;
+
+  return (unit) => {
+    // A side organisation, such as the youth league, has no figures of its own, since its members count in the branches.
+    if (!isMeasured(unit)) return html`${renderNotMeasured()}${renderOfficerCard()}${renderAgreementCard()}`;
+    return html`
+      ${renderResource(scoreboard, goalsView.render)}
+      <div class="columns">
+        ${renderStateCard(unit)}
+        ${renderOfficerCard()}
+      </div>
+      ${renderOverdueCard(overdueToDos, code)}
+      ${renderAgreementCard()}
+      ${summary.value ? renderUnitsBelow(unit, summary.value.children) : nothing}`;
+  };
 }
 
 /** @type {Screen} */
-export default function unit({ session, unit: chosen, path }) {
+export default function unitScreen({ session, unit: menuUnit, path }) {
   const code = path.code ?? "";
-  const placed = createResource(() => getUnit(code));
-  const renderContent = createDetailsView(code, session);
+  const unitResource = createResource(() => getUnit(code));
+  const renderDetails = createDetailsView(code, session);
 
-  /** @param {Access["PlacedUnit"]} shown */
-  function view(shown) {
-    const isWithinReach = [code, ...shown.ancestors].includes(session.unit.code);
-    if (!isWithinReach) return messagePage(t("shell.no_access"));
-    const kind = t(`unit.${shown.kind}`);
-    const actions = button(t("units.agree"), () => addAgreement(shown), { variant: "primary", icon: "plus" });
-    const goals = button(t("units.all_goals"), buildUrl("/goals", { unit: code }));
-    const menuItems = [goals, ...renderReorganiseButtons(shown, session.unit.code)];
-    const subtitle = shown.parent_name ? t("units.within", { kind, parent: shown.parent_name }) : kind;
-    return page(
-      { title: shown.name, subtitle, back: wayBack(shown, chosen.code), actions, menuItems },
-      renderContent(shown),
-    );
+  /** @param {PlacedUnit} unit */
+  function renderPage(unit) {
+    // The user's permissions apply in the unit of their role, and in the units below it.
+    const hasAccess = [code, ...unit.ancestors].includes(session.unit.code);
+    if (!hasAccess) return messagePage(t("shell.no_access"));
+    const kind = t(`unit.${unit.kind}`);
+    const subtitle = unit.parent_name ? t("units.within", { kind, parent: unit.parent_name }) : kind;
+    const back = backLink(unit, menuUnit.code);
+    const actions = button(t("units.agree"), () => addAgreement(unit), { variant: "primary", icon: "plus" });
+    const goalsButton = button(t("units.all_goals"), buildUrl("/goals", { unit: code }));
+    const menuItems = [goalsButton, ...renderReorganiseButtons(unit, session.unit.code)];
+    return page({ title: unit.name, subtitle, back, actions, menuItems }, renderDetails(unit));
   }
 
-  return () =>
-    placed.error instanceof ApiError
-      ? messagePage(t("shell.not_found"), t("shell.not_found_about"))
-      : renderResource(placed, view);
+  return () => {
+    if (unitResource.error instanceof ApiError) return messagePage(t("shell.not_found"), t("shell.not_found_about"));
+    return renderResource(unitResource, renderPage);
+  };
 }

@@ -23,12 +23,12 @@ import { t } from "./texts/index.js";
 /**
  * A row of a checklist or of the to-do list. `key` is the to-do's kind or the step's key. Only a step of a checklist has a `state`, such as
  * "open", "done" or "skipped". `action` renders the row's button, which is the primary one for the first row.
- * @typedef {ReturnType<typeof toDoRow> & {key: string, state: Mail["ToDo"]["state"], action: (isMain: boolean) => Content}} Line
+ * @typedef {ReturnType<typeof toDoRow> & {key: string, state: Mail["ToDo"]["state"], action: (isPrimary: boolean) => Content}} Line
  */
 
 /**
- * Given the key of a step that was just skipped, returns what the notice says, if one is needed.
- * @typedef {(step: string) => MutationResult | void} SkipOutcome
+ * Given the key of a step that was just skipped, returns the toast, if one is needed.
+ * @typedef {(step: string) => MutationResult | void} ToastAfterSkipping
  */
 
 /** @type {(toDos: Mail["ToDo"][], unit: Unit) => Line[]} */
@@ -37,7 +37,7 @@ export const toDoLines = (toDos, unit) =>
     ...toDoRow(toDo),
     key: toDo.kind,
     state: toDo.state,
-    action: (isMain) => renderToDoButton(toDo, unit, isMain),
+    action: (isPrimary) => renderToDoButton(toDo, unit, isPrimary),
   }));
 
 /**
@@ -54,19 +54,19 @@ export async function setSkipped(unit, key, isSkipped) {
  * @param {Line} line
  * @param {boolean} isNext
  * @param {Context} context
- * @param {SkipOutcome} [outcomeOfSkipping]
+ * @param {ToastAfterSkipping} [toastAfterSkipping]
  * @returns {Parameters<typeof itemList>[0][number]}
  */
-function stepRow({ key, state, leading, title, description, action }, isNext, { session, unit }, outcomeOfSkipping) {
+function stepRow({ key, state, leading, title, description, action }, isNext, { session, unit }, toastAfterSkipping) {
   if (state === "done") return { leading: icon("check"), title, trailing: tag(t("week.done"), "success") };
   const isSkipped = state === "skipped";
   const toggleSkipped = async () => {
     await setSkipped(unit, key, !isSkipped);
-    return isSkipped ? undefined : outcomeOfSkipping?.(key);
+    return isSkipped ? undefined : toastAfterSkipping?.(key);
   };
   // Samtal cannot tell whether the report was printed, so the service returns that step as "done" once it is skipped.
-  const skipKey = key === "print_report" ? "week.mark_done" : "week.skip";
-  const label = t(isSkipped ? "week.restore" : skipKey);
+  const skipTextKey = key === "print_report" ? "week.mark_done" : "week.skip";
+  const label = t(isSkipped ? "week.restore" : skipTextKey);
   const maySkip = session.scopes.includes("membership:appoint");
   const toggle = maySkip
     ? button(label, () => runMutation(toggleSkipped), { variant: "tertiary", ariaContext: title })
@@ -75,11 +75,11 @@ function stepRow({ key, state, leading, title, description, action }, isNext, { 
   return { leading, title, description, trailing: [action(isNext), toggle] };
 }
 
-/** @type {(lines: Line[], context: Context, outcomeOfSkipping?: SkipOutcome) => Content} */
-export function renderChecklist(lines, context, outcomeOfSkipping) {
+/** @type {(lines: Line[], context: Context, toastAfterSkipping?: ToastAfterSkipping) => Content} */
+export function renderChecklist(lines, context, toastAfterSkipping) {
   const done = lines.filter(({ state }) => state === "done").length;
   const next = lines.find(({ state }) => state === "open");
-  const stepRows = lines.map((line) => stepRow(line, line === next, context, outcomeOfSkipping));
+  const stepRows = lines.map((line) => stepRow(line, line === next, context, toastAfterSkipping));
   return html`<div class="week all-steps stack">
       <p class="soft">${t("week.progress", { done, count: lines.length })}</p>
       ${bar(done / lines.length)}${itemList(stepRows)}</div>`;
@@ -93,10 +93,10 @@ export function createYearlyStepsPage(context) {
   const { unit } = context;
   const week = loadWeek(unit.code);
   /** @param {Mail["WeekResponse"]} response */
-  function view({ yearly_steps: steps, missing: silentServices }) {
+  function renderSteps({ yearly_steps: steps, missing: silentServices }) {
     if (steps.length) return renderChecklist(toDoLines(steps, unit), context);
     return silentServices.length ? renderMissingNotice(silentServices) : emptyState(t("week.nothing"));
   }
   const back = { label: t("overview.title"), href: buildUrl("/") };
-  return () => page({ title: t("yearly_steps.title"), back }, card({}, renderResource(week, view)));
+  return () => page({ title: t("yearly_steps.title"), back }, card({}, renderResource(week, renderSteps)));
 }

@@ -43,24 +43,24 @@ function activityRow(activity, unit) {
 /**
  * Returns the function that renders the card. A district and the party get only their own activities, if they have any.
  * @param {Context} context
- * @param {boolean} isAbove
+ * @param {boolean} isAboveBranches
  */
-export function createComingCard({ session, unit }, isAbove) {
+export function createComingCard({ session, unit }, isAboveBranches) {
   const activities = createResource(async () => {
-    const query = /** @type {const} */ ({ unit: unit.code, stage: "upcoming", own: isAbove, limit: MAX_READ });
+    const query = /** @type {const} */ ({ unit: unit.code, stage: "upcoming", own: isAboveBranches, limit: MAX_READ });
     const { items } = await get("/campaign/activities", { query });
     return items.filter((activity) => items.find((first) => seriesOf(first) === seriesOf(activity)) === activity);
   });
   const canPlan = session.scopes.includes("campaign:activities");
-  const all = canPlan && html`<a href=${buildUrl("/activities")}>${t("overview.all_activities")}</a>`;
+  const linkToAll = canPlan && html`<a href=${buildUrl("/activities")}>${t("overview.all_activities")}</a>`;
   /** @param {Campaign["ListedActivity"][]} items */
-  const view = (items) =>
+  const renderActivities = (items) =>
     items.length
       ? itemList(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
       : emptyState(t("overview.nothing_planned"));
   // The to-do list already tells those who can plan that nothing is planned.
   return () =>
-    (isAbove || canPlan) && !activities.value?.length && !activities.error
+    (isAboveBranches || canPlan) && !activities.value?.length && !activities.error
       ? null
-      : card({ title: t("overview.coming"), actions: all }, renderResource(activities, view));
+      : card({ title: t("overview.coming"), actions: linkToAll }, renderResource(activities, renderActivities));
 }

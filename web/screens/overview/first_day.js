@@ -1,9 +1,15 @@
 /**
- * The first day is the checklist with which a unit starts to use Samtal. The unit's own chairs see it in place of the
- * goals until it is over. They can do or skip every step, in any order. Other users get the ordinary overview.
+ * "The first day" is the checklist with which the party, a district or a branch starts to use the application, with
+ * steps such as importing the members and appointing officers. The unit's own chairs see it on the overview, in place of
+ * the goals. They can do or skip the steps in any order, and a step that is neither done nor skipped is "open".
  *
- * The first day is over as soon as no step is open. The browser that sees this tells the mail service, so that the
- * checklist does not return if a step comes undone, for example when a role becomes vacant.
+ * The checklist is no longer shown once either of these is true:
+ *
+ * - No step is open. The browser that sees this tells the server, so that the checklist does not return later, for
+ *   example when a role becomes vacant.
+ * - The unit is established, which means that it held an activity at least 90 days ago.
+ *
+ * The server keeps the skipped steps together with the unit's weekly to-do list, at `/mail/week`.
  */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
@@ -18,87 +24,118 @@ import { createResource } from "../../ui/resource.js";
 import { renderChecklist, setSkipped } from "./checklists.js";
 import { t } from "./texts/index.js";
 
-/** The mail service stores that the first day is over as a skipped step with this key. */
+/** The server stores that the whole checklist is finished as a skipped step with this key. */
 const WHOLE_CHECKLIST = "first_day";
-const NEW_UNIT_DAYS = 90;
-const MAX_NAMES = 5;
+const ESTABLISHED_AFTER_DAYS = 90;
+const MAX_UNIT_NAMES = 5;
 
 /**
- * Whether a district or a branch held an activity long enough ago to be at work, whatever it has left undone.
- * The party never is, because no activity makes up for a missing fee or privacy notice.
+ * The party never counts as established, because its steps include publishing the membership fee and the privacy notice,
+ * which are needed however long it has been active.
  * @param {string} unit
  */
 async function isEstablished(unit) {
   if (unit === PARTY) return false;
-  const to = addDays(today(), -NEW_UNIT_DAYS);
-  const { items } = await get("/campaign/activities", { query: { unit, status: "held", to, limit: 1 } });
+  const lastDay = addDays(today(), -ESTABLISHED_AFTER_DAYS);
+  const { items } = await get("/campaign/activities", { query: { unit, status: "held", to: lastDay, limit: 1 } });
   return items.length > 0;
 }
 
-/** @type {(step: Step, skipped: string[]) => Line["state"]} */
-function stateOf({ key, isDone }, skipped) {
+/**
+ * @param {Step} step
+ * @param {string[]} skippedKeys
+ * @returns {Line["state"]}
+ */
+function stateOf({ key, isDone }, skippedKeys) {
   if (isDone) return "done";
-  return skipped.includes(key) ? "skipped" : "open";
+  return skippedKeys.includes(key) ? "skipped" : "open";
 }
 
-/** @type {(step: Step, skipped: string[]) => Line} */
-function stepLine(step, skipped) {
-  const { key, href, words, remaining = [] } = step;
-  const units = remaining.slice(0, MAX_NAMES).join(", ") + (remaining.length > MAX_NAMES ? " …" : "");
-  const remainingText = remaining.length ? t("first_day.remaining", { units }) : "";
+/**
+ * Names the units for which a step remains to be done, such as the branches that still need a chair.
+ * @param {Step} step
+ */
+function describeRemainingUnits({ remainingUnitNames: names = [] }) {
+  if (!names.length) return "";
+  const firstNames = names.slice(0, MAX_UNIT_NAMES).join(", ");
+  const ellipsis = names.length > MAX_UNIT_NAMES ? " …" : "";
+  return t("first_day.remaining", { units: firstNames + ellipsis });
+}
+
+/**
+ * Returns a step's row in the checklist.
+ * @param {Step} step
+ * @param {string[]} skippedKeys
+ * @returns {Line}
+ */
+function stepLine(step, skippedKeys) {
+  const { key, href, textParams } = step;
   return {
     key,
-    state: stateOf(step, skipped),
+    state: stateOf(step, skippedKeys),
     leading: icon("list-checks"),
     title: t(`first_day.${key}`),
-    description: `${t(`first_day.${key}.about`, words)} ${remainingText}`,
-    action: (isMain) => button(t(`first_day.${key}.action`), href, { variant: isMain ? "primary" : "secondary" }),
+    description: `${t(`first_day.${key}.about`, textParams)} ${describeRemainingUnits(step)}`,
+    action: (isPrimary) => button(t(`first_day.${key}.action`), href, { variant: isPrimary ? "primary" : "secondary" }),
   };
 }
 
 /**
- * Returns a line for each step, or none if the first day is over.
- * @type {(unit: Unit) => Promise<Line[]>}
+ * Returns the checklist's rows, or none if it is not to be shown. If no step is open, this stores that it is finished.
+ * @param {Unit} unit
+ * @returns {Promise<Line[]>}
  */
-async function fetchLines(unit) {
-  // This read shares the request of the to-do list, which also reports its failure. An established unit need not wait for it.
+async function fetchLinesOrFinish(unit) {
+  // The overview's to-do card makes this request too, and shows any error. The API client sends identical requests only
+  // once if they are made together, so it is started now, although an established unit does not wait for it.
   const pendingWeek = get("/mail/week", { query: { unit: unit.code } }).catch(() => null);
   if (await isEstablished(unit.code)) return [];
   const week = await pendingWeek;
-  const skipped = week?.skipped ?? [];
-  if (!week || skipped.includes(WHOLE_CHECKLIST)) return [];
-  const { readSteps } = await import("./first_steps.js");
-  const steps = await readSteps(unit);
-  const lines = steps.map((step) => stepLine(step, skipped));
+  if (!week) return [];
+  const skippedKeys = week.skipped ?? [];
+  if (skippedKeys.includes(WHOLE_CHECKLIST)) return [];
+  const { fetchSteps } = await import("./first_steps.js");
+  const steps = await fetchSteps(unit);
+  const lines = steps.map((step) => stepLine(step, skippedKeys));
   if (lines.some(({ state }) => state === "open")) return lines;
   await setSkipped(unit, WHOLE_CHECKLIST, true);
   return [];
 }
 
 /**
- * Starts to load the checklist's lines. Returns null unless the user is one of the unit's own chairs.
+ * Starts to load the checklist's rows, or returns null if the user is not to see the checklist.
  * @param {Context} context
  */
 export function loadFirstDay({ session, unit }) {
-  const isOwnChair = unit.code === session.unit.code && session.scopes.includes("access:settings");
-  return isOwnChair && unit.kind !== "association" ? createResource(() => fetchLines(unit)) : null;
+  const isChair = session.scopes.includes("access:settings"); // Only a chair has this permission.
+  const isOwnUnit = unit.code === session.unit.code;
+  if (!isChair || !isOwnUnit) return null;
+  // An association is a small unit within a branch, and has no steps.
+  if (unit.kind === "association") return null;
+  return createResource(() => fetchLinesOrFinish(unit));
 }
 
-/** @type {(lines: Line[], context: Context) => Content} */
+/**
+ * @param {Line[]} lines
+ * @param {Context} context
+ * @returns {Content}
+ */
 export function renderFirstDayCard(lines, context) {
   const { unit } = context;
   const openCount = lines.filter(({ state }) => state === "open").length;
+
   /**
-   * Skipping the last open step removes the checklist with its buttons, so a notice offers to undo it.
-   * @param {string} step
+   * Skipping the last open step removes the checklist with its buttons, so a toast offers to undo that.
+   * @param {string} skippedKey
    */
-  function outcomeOfSkipping(step) {
+  function toastAfterSkipping(skippedKey) {
     if (openCount > 1) return;
     const undo = async () => {
-      await setSkipped(unit, step, false);
+      await setSkipped(unit, skippedKey, false);
       await setSkipped(unit, WHOLE_CHECKLIST, false);
     };
     return { successMessage: t("first_day.finished"), undo };
   }
-  return card({ title: t("first_day.title") }, renderChecklist(lines, context, outcomeOfSkipping));
+
+  return card({ title: t("first_day.title") }, renderChecklist(lines, context, toastAfterSkipping));
 }

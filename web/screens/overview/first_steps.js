@@ -1,6 +1,11 @@
 /**
- * The steps of the first day: what the party, and then each district and branch, needs before the work can begin.
- * No service stores whether a step is done, so each step has a reader that finds out from the services' data.
+ * The steps of "the first day", the checklist with which a chair gets a unit started in the application. Units form a
+ * tree: the party has districts, and a district has branches. Each kind of unit has its own steps.
+ *
+ * No back-end service stores whether a step is done, so each step has a function that finds out from the services' data.
+ *
+ * `/access/holders` lists who holds the roles, and whether they have been invited to sign in. In its query, `own` selects
+ * the unit itself, `children` the units directly below it, and `leaders` only the chairs.
  */
 
 /** @import { Unit } from "../../types.js" */
@@ -17,145 +22,170 @@ import { buildUrl } from "../../ui/url.js";
  * @typedef {object} Step
  * @property {"name" | "register" | "fee" | "contact" | "privacy" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
- * @property {string} href Where the step is done.
- * @property {Record<string, string>} [words] For its description.
- * @property {string[]} [remaining] The names of the units that the step still waits for.
+ * @property {string} href The screen on which the step is done.
+ * @property {Record<string, string>} [textParams] The values for the placeholders in the step's description.
+ * @property {string[]} [remainingUnitNames] The units for which the step remains to be done.
  */
 
-/** @typedef {(unit: string) => Promise<Omit<Step, "key">>} Reader */
+/** @typedef {Omit<Step, "key">} StepStatus */
 
-/** A party with this many members has a register, also if it imported none. */
+/** @type {Record<string, Step["key"][] | undefined>} */
+const STEPS_BY_UNIT_KIND = {
+  party: ["name", "register", "fee", "contact", "privacy", "chairs", "targets"],
+  district: ["branch_chairs", "contact"],
+  branch: ["members", "officers", "invitations", "contact", "activity", "course", "mentor", "task"],
+};
+
+/** With this many members, a party that imported no file has evidently entered its members in another way. */
 const MIN_MEMBERS = 10;
 
-async function hasRegister() {
-  const [{ items }, chairs] = await Promise.all([
+/** Whether the party has filled its register, which is the list of all its members. */
+async function isRegisterFilled() {
+  const [{ items: members }, chairs] = await Promise.all([
     get("/membership/members", { query: { unit: PARTY, status: "member", limit: MIN_MEMBERS } }),
     getAll("/access/holders", { query: { unit: PARTY, own: true, leaders: true } }),
   ]);
-  // One imported member is enough, but not a chair, because `samtal setup` registers the party's chairs as imported.
+  if (members.length === MIN_MEMBERS) return true;
+  // One imported member shows that a file was imported. The party's chairs do not count, because the command that
+  // installs the application registers them as imported.
   const chairIds = new Set(chairs.map((chair) => chair.member_id));
-  return items.length === MIN_MEMBERS || items.some(({ id, source }) => source === "import" && !chairIds.has(id));
+  return members.some(({ id, source }) => source === "import" && !chairIds.has(id));
 }
 
 /**
- * For example, an imported officer has not been invited to sign in.
+ * Whether a role's holder has no valid invitation to sign in, for example because the role was imported from a file.
  * @param {Access["Holder"]} holder
  */
 const isUninvited = ({ state }) => state === "uninvited";
 
 /**
  * The step is done when every unit directly below has an invited chair. A unit without members has nobody to appoint.
- * @type {Reader}
+ * @param {string} unit
+ * @returns {Promise<StepStatus>}
  */
-async function fetchChairsStep(unit) {
-  const [chairs, { items }] = await Promise.all([
+async function checkChairsBelow(unit) {
+  const [chairs, { items: childUnits }] = await Promise.all([
     getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
+    // Despite its name, this lists every unit directly below, with its number of members.
     get("/membership/support-needs", { query: { unit } }),
   ]);
-  const unitsWithChair = new Set(chairs.filter((chair) => !isUninvited(chair)).map((chair) => chair.unit));
-  const remaining = items
-    .filter((childUnit) => childUnit.members > 0 && !unitsWithChair.has(childUnit.unit))
-    .map((childUnit) => childUnit.name);
+  const invitedChairs = chairs.filter((chair) => !isUninvited(chair));
+  const unitsWithChair = new Set(invitedChairs.map((chair) => chair.unit));
+  const hasBegun = unitsWithChair.size > 0;
+  const remaining = childUnits.filter((childUnit) => childUnit.members > 0 && !unitsWithChair.has(childUnit.unit));
   return {
-    isDone: unitsWithChair.size > 0 && !remaining.length,
-    href: buildUrl("/roles", { first: "chairs" }),
+    isDone: hasBegun && !remaining.length,
+    href: buildUrl("/roles", { first: "chairs" }), // `first` moves that card to the top of the screen.
     // Before the first appointment, the list would only name every unit.
-    remaining: unitsWithChair.size ? remaining : [],
+    remainingUnitNames: hasBegun ? remaining.map((childUnit) => childUnit.name) : [],
   };
 }
 
 /**
- * Whether the branch has planned a course, or its members can take member education elsewhere.
+ * Whether a branch's members can take the course for new members, in a session of the branch's own or elsewhere.
  * @param {string} unit
  */
-async function hasCourse(unit) {
-  const [own, upcoming] = await Promise.all([
+async function hasMemberCourse(unit) {
+  const [ownSessions, upcomingSessions] = await Promise.all([
     getAll("/training/sessions", { query: { unit } }),
     getAll("/training/upcoming-sessions", { query: { unit } }),
   ]);
-  const notCancelled = own.filter((courseSession) => courseSession.status !== "cancelled");
-  return [...notCancelled, ...upcoming].some((courseSession) => courseSession.kind === "member_education");
+  const notCancelled = ownSessions.filter((courseSession) => courseSession.status !== "cancelled");
+  return [...notCancelled, ...upcomingSessions].some((courseSession) => courseSession.kind === "member_education");
 }
 
-/** @param {string} code */
-const fetchNeed = (code) => get("/membership/units/{code}/support-need", { path: { code } });
+/**
+ * Returns a summary of a unit, which includes its number of `members` and its vacant roles.
+ * @param {string} code
+ */
+const fetchUnitSummary = (code) => get("/membership/units/{code}/support-need", { path: { code } });
 
-/** @param {string} unit */
+/**
+ * Counts a unit's tasks, which are small voluntary jobs, and its mentors, who guide new members.
+ * @param {string} unit
+ */
 const fetchTaskCounts = (unit) => get("/membership/tasks/counts", { query: { unit } });
 
 /**
- * Several readers make the same request, which the API client then sends only once.
- * @type {Record<Step["key"], Reader>}
+ * For each step, the function that finds out its status. Several of them make the same request, which the API client
+ * then sends only once.
+ * @type {Record<Step["key"], (unit: string) => Promise<StepStatus>>}
  */
-const READERS = {
+const CHECKS = {
   name: async () => ({ isDone: organisation.name !== null, href: "/settings" }),
-  register: async () => ({ isDone: await hasRegister(), href: "/members/import" }),
+  register: async () => ({ isDone: await isRegisterFilled(), href: "/members/import" }),
   async fee() {
     const { fee_text } = await get("/membership/joining/rule", {});
     return { isDone: Boolean(fee_text), href: "/settings?tab=joining" };
   },
   async contact(unit) {
-    // An inherited address does not count, since its replies reach another unit.
-    const isDone = (await fetchContactAddress(unit)).unit === unit;
-    return { isDone, href: buildUrl("/roles", { first: "contact" }) };
+    // A unit without an e-mail address for replies inherits that of a unit above it, which does not count.
+    const { unit: addressOwner } = await fetchContactAddress(unit);
+    return { isDone: addressOwner === unit, href: buildUrl("/roles", { first: "contact" }) };
   },
-  privacy: async () => ({ isDone: (await fetchNotice()).is_reviewed, href: "/settings?tab=privacy" }),
-  chairs: fetchChairsStep,
-  branch_chairs: fetchChairsStep,
+  async privacy() {
+    const { is_reviewed } = await fetchNotice();
+    return { isDone: is_reviewed, href: "/settings?tab=privacy" };
+  },
+  chairs: checkChairsBelow,
+  branch_chairs: checkChairsBelow,
   async targets(unit) {
     const { has_targets } = await get("/metrics/targets/status", { query: { unit } });
     return { isDone: has_targets, href: "/goals/targets" };
   },
-  // The chair is the first member.
-  members: async (unit) => ({ isDone: (await fetchNeed(unit)).members > 1, href: buildUrl("/members/import") }),
+  async members(unit) {
+    const { members } = await fetchUnitSummary(unit);
+    return { isDone: members > 1, href: "/members/import" }; // The chair is the first member.
+  },
   async officers(unit) {
-    const roles = (await fetchNeed(unit)).vacancies.map(roleInSentence).join(", ");
-    return { isDone: !roles, href: buildUrl("/roles"), words: { roles } };
+    const { vacancies } = await fetchUnitSummary(unit);
+    const roles = vacancies.map(roleInSentence).join(", ");
+    return { isDone: !vacancies.length, href: "/roles", textParams: { roles } };
   },
   async invitations(unit) {
     const holders = await getAll("/access/holders", { query: { unit, own: true } });
-    return { isDone: !holders.some(isUninvited), href: buildUrl("/roles") };
+    return { isDone: !holders.some(isUninvited), href: "/roles" };
   },
   async activity(unit) {
     const activities = await getAll("/campaign/activities", { query: { unit } });
-    return {
-      isDone: activities.some((activity) => activity.status !== "cancelled"),
-      href: buildUrl("/activities"),
-    };
+    return { isDone: activities.some((activity) => activity.status !== "cancelled"), href: "/activities" };
   },
-  course: async (unit) => ({ isDone: await hasCourse(unit), href: buildUrl("/courses/sessions") }),
+  course: async (unit) => ({ isDone: await hasMemberCourse(unit), href: "/courses/sessions" }),
   async mentor(unit) {
     const { mentors } = await fetchTaskCounts(unit);
     return { isDone: mentors > 0, href: buildUrl("/roles/tasks", { list: "mentors" }) };
   },
   async task(unit) {
     const counts = await fetchTaskCounts(unit);
-    // Any task counts, except being a mentor, which is a step of its own but is among the held tasks.
-    const tasks = counts.open_tasks + counts.held_tasks - counts.mentors + counts.ended_tasks;
-    return { isDone: tasks > 0, href: buildUrl("/roles/tasks") };
+    // Being a mentor is counted among the held tasks, but has a step of its own.
+    const heldTasks = counts.held_tasks - counts.mentors;
+    const allTasks = counts.open_tasks + heldTasks + counts.ended_tasks;
+    return { isDone: allTasks > 0, href: "/roles/tasks" };
   },
 };
 
 /**
- * The steps of each kind of unit.
- * @type {Record<string, Step["key"][] | undefined>}
+ * Two steps depend on the organisation's configuration (`programme`): it may expect no particular roles in a branch, and
+ * it may not promise new members a course.
+ * @param {Step["key"]} key
  */
-const KEYS = {
-  party: ["name", "register", "fee", "contact", "privacy", "chairs", "targets"],
-  district: ["branch_chairs", "contact"],
-  branch: ["members", "officers", "invitations", "contact", "activity", "course", "mentor", "task"],
-};
-
-/** @param {Step["key"]} key */
-function isInProgramme(key) {
+function isApplicable(key) {
   if (key === "officers") return Object.values(programme.roles).some((role) => role.expected_in.includes("branch"));
-  return key !== "course" || "member_education" in programme.obligations;
+  if (key === "course") return "member_education" in programme.obligations;
+  return true;
 }
 
-/** @type {(unit: Unit) => Promise<Step[]>} */
-export async function readSteps({ code, kind }) {
-  const keys = KEYS[kind]?.filter(isInProgramme) ?? [];
-  const steps = await Promise.all(keys.map(async (key) => ({ key, ...(await READERS[key](code)) })));
+/**
+ * @param {Unit} unit
+ * @returns {Promise<Step[]>}
+ */
+export async function fetchSteps({ code, kind }) {
+  const keys = STEPS_BY_UNIT_KIND[kind]?.filter(isApplicable) ?? [];
+  const pendingSteps = keys.map(async (key) => {
+    const status = await CHECKS[key](code);
+    return { key, ...status };
+  });
+  const steps = await Promise.all(pendingSteps);
   // "invitations" is listed only while somebody lacks an invitation.
-  return steps.filter(({ key, isDone }) => !(key === "invitations" && isDone));
+  return steps.filter(({ key, isDone }) => key !== "invitations" || !isDone);
 }

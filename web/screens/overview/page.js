@@ -1,4 +1,18 @@
-/** The overview: the main goals or the first day's checklist, the to-dos, and a branch's people or the map of a district or the party. */
+/**
+ * `/`: the overview of one unit, which is an officer's start page. Units form a tree: the party has districts, and a
+ * district has branches. Below a banner, the page has these cards:
+ *
+ *     firstDay    a new unit's checklist for getting started, which its chair sees in place of the goals
+ *     goals       the main goals
+ *     toDo        what the officers should do this week
+ *     support     for the party or a district: which units below it need support, and a map of their progress
+ *     upcoming    the next activities
+ *     funnel      how many of the year's new people have gone from being interested to being active members
+ *     topics      for a branch or a smaller unit: what voters bring up in conversations
+ *
+ * The same route also serves two lists that the to-do card links to: `?list=yearly_steps` is the checklist for the start
+ * of the year, and `?list=unplanned` has the branches that have no activity planned.
+ */
 
 /** @import { Content, Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -16,7 +30,7 @@ import { isLowerUnit } from "../../ui/url.js";
 import { createYearlyStepsPage } from "./checklists.js";
 import { createComingCard } from "./coming.js";
 import { loadFirstDay, renderFirstDayCard } from "./first_day.js";
-import { createPathCard, createTopicsCard } from "./people.js";
+import { createFunnelCard, createTopicsCard } from "./people.js";
 import { renderSearchButton } from "./search.js";
 import { createSupportCard } from "./support.js";
 import { t } from "./texts/index.js";
@@ -25,46 +39,56 @@ import { createUnplannedBranchesView } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
 
-/** A narrow screen has another order. It is set here and not in CSS, so that the keyboard follows it too. */
-const narrow = matchMedia("(max-width: 70rem)");
-narrow.addEventListener("change", rerender);
+/** A narrow screen has the cards in another order. It is set here and not in CSS, so that the keyboard follows it too. */
+const narrowScreen = matchMedia("(max-width: 70rem)");
+narrowScreen.addEventListener("change", rerender);
 
 /**
  * The rendered cards. One that the user may not see, or that has nothing to show, is missing or null.
- * @typedef {Partial<Record<"firstDay" | "figures" | "toDo" | "support" | "coming" | "path" | "topics", Content>>} Cards
+ * @typedef {Partial<Record<"firstDay" | "goals" | "toDo" | "support" | "upcoming" | "funnel" | "topics", Content>>} Cards
  */
 
-/** @type {(cards: Cards, isAboveBranches: boolean) => Content} */
-function arrange({ firstDay, figures, toDo, support, coming, path, topics }, isAboveBranches) {
-  if (narrow.matches) return [firstDay, toDo, figures, support, coming, path, topics];
-  return html`${firstDay}${figures}
+/**
+ * @param {Cards} cards
+ * @param {boolean} isAboveBranches
+ * @returns {Content}
+ */
+function arrange({ firstDay, goals, toDo, support, upcoming, funnel, topics }, isAboveBranches) {
+  if (narrowScreen.matches) return [firstDay, toDo, goals, support, upcoming, funnel, topics];
+  const leftColumn = isAboveBranches ? [support, funnel] : [toDo, funnel];
+  const rightColumn = isAboveBranches ? [toDo, upcoming] : [upcoming, topics];
+  return html`${firstDay}${goals}
     <div class="overview-columns">
-      <div class="stack">${isAboveBranches ? [support, path] : [toDo, path]}</div>
-      <div class="stack">${isAboveBranches ? [toDo, coming] : [coming, topics]}</div>
+      <div class="stack">${leftColumn}</div>
+      <div class="stack">${rightColumn}</div>
     </div>`;
 }
 
 /**
- * Returns the function that renders the banner. Its headline says what has happened in the past week, or names the unit.
+ * Returns the function that renders the banner. Its argument `news` sums up what has happened in the past week. Without
+ * news, the headline is the unit's name.
  * @param {Context} context
- * @param {boolean} isWithinReach
- * @returns {(pastWeek: string | null) => Content}
+ * @param {boolean} hasAccess Whether the user's role applies in the unit.
+ * @returns {(news: string | null) => Content}
  */
-function createBanner(context, isWithinReach) {
+function createBanner(context, hasAccess) {
   const { unit } = context;
-  const look = createResource(() =>
+  // The picture is public, so the request is sent without the user's token.
+  const pictureResource = createResource(() =>
     get("/membership/units/{code}/picture", { path: { code: unit.code }, token: null }),
   );
-  const search = isWithinReach ? renderSearchButton(context) : null;
-  return (pastWeek) => {
+  const searchButton = hasAccess ? renderSearchButton(context) : null;
+  return (news) => {
     const day = capitalise(formatLongDay(Date.now()));
+    const dateline = news && !narrowScreen.matches ? `${unit.name} · ${day}` : day;
+    const headline = news ? t("overview.past_week", { events: news }) : unit.name;
     return cover(
-      { seed: unit.code, icon: "users", picture: look.value?.picture, overlap: true },
+      { seed: unit.code, icon: "users", picture: pictureResource.value?.picture, overlap: true },
       html`<div class="headline">
         <h1 class="ds-sr-only">${t("overview.title")}</h1>
-        <p class="soft">${pastWeek && !narrow.matches ? `${unit.name} · ${day}` : day}</p>
-        <p class="news">${pastWeek ? t("overview.past_week", { events: pastWeek }) : unit.name}</p>
-        <div class="buttons">${search}${helpButton({ isIconOnly: true })}</div>
+        <p class="soft">${dateline}</p>
+        <p class="news">${headline}</p>
+        <div class="buttons">${searchButton}${helpButton({ isIconOnly: true })}</div>
       </div>`,
     );
   };
@@ -73,10 +97,12 @@ function createBanner(context, isWithinReach) {
 /**
  * Says how many of the other goals are behind, because good main goals alone would suggest that all are on pace.
  * If there is only one, the link opens that goal.
- * @param {Metrics["ScoreboardResponse"]} scoreboard
+ * @param {Metrics["ScoreboardResponse"]} scoreboard All the unit's goals, with their results.
  */
 function renderOthersBehind(scoreboard) {
-  const behind = scoreboard.goals.filter((goal) => !goal.main && appliesTo(goal) && isBehind(goal));
+  // `appliesTo` leaves out the goals that are irrelevant to this unit, such as one that counts branches below it.
+  const otherGoals = scoreboard.goals.filter((goal) => !goal.main && appliesTo(goal));
+  const behind = otherGoals.filter(isBehind);
   if (!behind.length) return nothing;
   const onlyGoal = behind.length === 1 ? behind[0] : undefined;
   const label = tag(t("overview.others_behind", { count: behind.length }), "warning", "clock");
@@ -86,44 +112,52 @@ function renderOthersBehind(scoreboard) {
 /** @type {Screen} */
 export default function overview(context) {
   const { session, unit, query } = context;
-  const title = t("overview.title");
-  if (!isMeasured(unit)) return () => page({ title }, renderNotMeasured());
+  // A side organisation, such as the youth league, has nothing to show, since its members count in the branches.
+  if (!isMeasured(unit)) return () => page({ title: t("overview.title") }, renderNotMeasured());
   const list = query.get("list");
   if (list === "yearly_steps") return createYearlyStepsPage(context);
   if (list === "unplanned") return createUnplannedBranchesView(context);
-  // Everybody may read every unit's goals, but the rest only in their own units.
-  const isWithinReach = unit.code === session.unit.code || isLowerUnit(unit.code);
-  const mayRead = (/** @type {string} */ scope) => isWithinReach && session.scopes.includes(scope);
+
+  // Everybody may read every unit's goals, but the rest only in the unit of their role and the units below it.
+  const hasAccess = unit.code === session.unit.code || isLowerUnit(unit.code);
+  /** @param {string} scope */
+  const mayRead = (scope) => hasAccess && session.scopes.includes(scope);
   const isAboveBranches = unit.kind === "party" || unit.kind === "district";
   const scoreboard = loadScoreboard({ unit: unit.code });
-  const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
-  const renderBanner = createBanner(context, isWithinReach);
-  const figures = mainGoals(scoreboard);
-  // The support card has the slowest request, so it starts before the first day's many small requests.
+  const toDos = mayRead("membership:read") ? loadWeek(unit.code) : null;
+  const renderBanner = createBanner(context, hasAccess);
+  const goalsView = mainGoals(scoreboard);
+  // The support card has the slowest request, so it starts before the checklist's many small requests.
   const renderSupport = isAboveBranches ? createSupportCard(context, scoreboard, mayRead("membership:read")) : null;
+  // This is null unless the user is the unit's chair. It loads as an empty list once the unit has got started.
   const firstDay = loadFirstDay(context);
-  const renderToDo = week ? createToDoCard(context, week) : null;
-  const renderComing = mayRead("campaign:calendar") ? createComingCard(context, isAboveBranches) : null;
-  const renderPath = mayRead("membership:read") ? createPathCard(context) : null;
+  const renderToDo = toDos ? createToDoCard(context, toDos) : null;
+  const renderUpcoming = mayRead("campaign:calendar") ? createComingCard(context, isAboveBranches) : null;
+  const renderFunnel = mayRead("membership:read") ? createFunnelCard(context) : null;
   const renderTopics = !isAboveBranches && mayRead("campaign:read") ? createTopicsCard(context) : null;
-  return () => {
-    const firstDayLines = firstDay?.value ?? [];
-    const isFirstDay = firstDayLines.length > 0;
+
+  function renderGoals() {
     // A new unit's goals must not flash by before its checklist, so they say "Loading" until it is known which to show.
     const isChecklistLoading = firstDay && !firstDay.value && !firstDay.error;
-    const goals = isChecklistLoading ? { ...scoreboard, value: undefined } : scoreboard;
-    const renderFigures = () =>
-      html`<div class="figures">${renderResource(goals, (shown) => [figures.render(shown), renderOthersBehind(shown)])}</div>`;
+    const resource = isChecklistLoading ? { ...scoreboard, value: undefined } : scoreboard;
+    const content = renderResource(resource, (loaded) => [goalsView.render(loaded), renderOthersBehind(loaded)]);
+    return html`<div class="figures">${content}</div>`;
+  }
+
+  return () => {
+    const checklistLines = firstDay?.value ?? [];
+    const showsChecklist = checklistLines.length > 0;
     const cards = {
-      firstDay: isFirstDay ? renderFirstDayCard(firstDayLines, context) : null,
-      figures: isFirstDay ? null : renderFigures(),
-      toDo: renderToDo?.(firstDayLines),
+      firstDay: showsChecklist ? renderFirstDayCard(checklistLines, context) : null,
+      goals: showsChecklist ? null : renderGoals(),
+      toDo: renderToDo?.(checklistLines), // It leaves out what the checklist already asks for.
       support: renderSupport?.(),
-      coming: renderComing?.(),
-      path: renderPath?.(),
+      upcoming: renderUpcoming?.(),
+      funnel: renderFunnel?.(),
       topics: renderTopics?.(),
     };
-    return html`${renderBanner(figures.pastWeek())}
+    const news = goalsView.pastWeek();
+    return html`${renderBanner(news)}
       <div class="overview">${arrange(cards, isAboveBranches)}</div>`;
   };
 }

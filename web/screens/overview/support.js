@@ -1,8 +1,18 @@
-/** The card of a district or the party: the five units that most need support, and a map of the progress on a goal. */
+/**
+ * The card on which officers of the party see its districts, and officers of a district see its branches. It has:
+ *
+ * - A list of the five units that most need support. The server gives each unit a score, `need`, with a point for each
+ *   reason, such as a vacant role or a loss of members.
+ * - The units' progress on one goal, as a map or, without a map, as a ranked chart.
+ *
+ * The `scoreboard` has the goals of the party or district itself, and the overview polls it every few seconds. The
+ * `breakdown` has one goal's result for each unit below, and is fetched again only when the scoreboard has changed.
+ */
 
 /** @import { Resource } from "../../ui/resource.js" */
 /** @import { Scoreboard, Goal } from "../../features/goals/goal_card.js" */
 /** @import { Context } from "../../types.js" */
+/** @import { UnitMap } from "./progress.js" */
 import { get } from "../../api/client.js";
 import { goalName, goalUrl, withMembers } from "../../features/goals/goal_card.js";
 import { loadFollowing } from "../../features/goals/live_scoreboard.js";
@@ -13,121 +23,167 @@ import { html, nothing } from "../../ui/html.js";
 import { card } from "../../ui/layout.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
-import { fetchAreas, rank, renderLegend, renderProgressMap, renderRankedChart } from "./progress.js";
+import { fetchUnitMap, rankResults, renderLegend, renderProgressMap, renderRankedChart } from "./progress.js";
 import { t } from "./texts/index.js";
 
-const MAX_UNITS = 5;
+/** @typedef {Membership["NeedResponse"]} UnitSummary */
+/** @typedef {Metrics["BreakdownResponse"]} Breakdown */
+/** @typedef {"district" | "branch"} Level */
+
+const MAX_LISTED_UNITS = 5;
 
 /**
- * Returns the goal that the units are compared on: the first main goal with a target.
+ * Returns the goal on which the units are compared: the first main goal that has a target, or else the first main goal.
  * @param {Scoreboard} scoreboard
  */
-function leadingGoal({ goals }) {
-  const counted = goals.filter(({ main, kind }) => main && kind !== "panel");
-  return counted.find(({ target }) => target) ?? counted[0];
+function goalToCompare({ goals }) {
+  // A "panel" goal is not counted in the units, but estimated from a survey of a sample of members.
+  const countedGoals = goals.filter(({ main, kind }) => main && kind !== "panel");
+  return countedGoals.find(({ target }) => target) ?? countedGoals[0];
 }
 
-/** @type {(needy: Membership["NeedResponse"][], url: (unit: string) => string) => unknown} */
-function renderSupportList(needy, url) {
-  if (!needy.length) return html`<p>${t("units.all_well")}</p>`;
-  const entries = needy.map(
-    (need, index) => html`<li><span class="pin" aria-hidden="true">${index + 1}</span>
-      <div><b><a href=${url(need.unit)}>${need.name}</a></b><p class="soft">${reasonsOf(need).join(" · ")}</p></div></li>`,
+/**
+ * Each unit has a number, which is also its pin on the map.
+ * @param {UnitSummary[]} unitsInNeed
+ * @param {(code: string) => string} urlOf
+ */
+function renderUnitsInNeed(unitsInNeed, urlOf) {
+  if (!unitsInNeed.length) return html`<p>${t("units.all_well")}</p>`;
+  const entries = unitsInNeed.map(
+    (summary, index) => html`<li><span class="pin" aria-hidden="true">${index + 1}</span>
+      <div><b><a href=${urlOf(summary.unit)}>${summary.name}</a></b><p class="soft">${reasonsOf(summary).join(" · ")}</p></div></li>`,
   );
   return html`<ol class="needy">${entries}</ol>`;
 }
 
 /**
- * Returns `{ map }`, in which `map` is null if the programme has no map of this unit.
+ * `map` is null if the organisation's configuration (`programme`) has no map of the unit. It is wrapped in an object,
+ * so that "there is no map" is a loaded value like any other.
  * @param {Context["unit"]} unit
+ * @returns {Promise<{map: UnitMap | null}>}
  */
 async function fetchGeography(unit) {
-  const map = programme.has_map ? await fetchAreas(unit) : null;
-  return { map: map?.areas.size ? map : null };
+  if (!programme.has_map) return { map: null };
+  const map = await fetchUnitMap(unit);
+  return { map: map.areas.size ? map : null };
 }
 
 /**
- * Returns the results of the units below. Early in the year these are last year's, provided that some unit had both a
- * target and a result then.
- * @type {(scoreboard: Scoreboard, goal: Goal, level: "district" | "branch") => Promise<Metrics["BreakdownResponse"]>}
+ * Returns the results of the units below. Early in the year there is little to compare, so this returns last year's,
+ * provided that some unit had both a target and a result then.
+ * @param {Scoreboard} scoreboard Its `as_of` is the day up to which its results reach.
+ * @param {Goal} goal
+ * @param {Level} level
+ * @returns {Promise<Breakdown>}
  */
-async function fetchResults({ unit, year, as_of }, { key }, level) {
-  const fetchResultsOfYear = (/** @type {number} */ year) =>
-    get("/metrics/goals/{key}/breakdown", { path: { key }, query: { unit, level, year } });
-  const mayShowLast = isEarlyInYear(as_of) && programme.goals[key]?.first_year !== year;
-  const [last, current] = await Promise.all([
-    mayShowLast ? fetchResultsOfYear(year - 1) : null,
-    fetchResultsOfYear(year),
-  ]);
-  return last?.children.some(({ target, value }) => target && value) ? last : current;
+async function fetchBreakdown({ unit, year, as_of }, { key }, level) {
+  /** @param {number} wantedYear */
+  const fetchYear = (wantedYear) =>
+    get("/metrics/goals/{key}/breakdown", { path: { key }, query: { unit, level, year: wantedYear } });
+  const isGoalNew = programme.goals[key]?.first_year === year;
+  const mayShowLastYear = isEarlyInYear(as_of) && !isGoalNew;
+  const [previous, current] = await Promise.all([mayShowLastYear ? fetchYear(year - 1) : null, fetchYear(year)]);
+  if (previous?.children.some(({ target, value }) => target && value)) return previous;
+  return current;
 }
 
 /**
- * Returns a function that gives the results of the units below. While the focus is in the card, the results stay as they
- * are, because a new order would put another unit's link under the focus.
- * @type {(level: "district" | "branch") => (scoreboard: Scoreboard, goal: Goal) => Resource<Metrics["BreakdownResponse"]>}
+ * Returns a function to call at each render, with the latest scoreboard and goal. It returns the breakdown's resource,
+ * and refetches it if the goal's figures have changed since the last call.
+ * @param {Level} level
+ * @returns {(scoreboard: Scoreboard, goal: Goal) => Resource<Breakdown>}
  */
-function followResults(level) {
+function createBreakdownLoader(level) {
   /** @type {{scoreboard: Scoreboard, goal: Goal}} */
-  let latest;
-  const follow = loadFollowing(() => fetchResults(latest.scoreboard, latest.goal, level));
+  let inputs;
+  // `loadIfChanged` takes a list of dependencies, and fetches at its first call and whenever one of them differs.
+  const loadIfChanged = loadFollowing(() => fetchBreakdown(inputs.scoreboard, inputs.goal, level));
   return (scoreboard, goal) => {
+    // While the focus is in the card, the old inputs are kept, because a new ranking would put another link under it.
     const hasFocus = document.activeElement?.closest(".support");
-    if (!latest || !hasFocus) latest = { scoreboard, goal };
-    // The results are read again when one of these values changes.
-    return follow([latest.scoreboard.as_of, latest.goal.key, latest.goal.value, latest.goal.expected]);
+    if (!inputs || !hasFocus) inputs = { scoreboard, goal };
+    return loadIfChanged([inputs.scoreboard.as_of, inputs.goal.key, inputs.goal.value, inputs.goal.expected]);
   };
 }
 
 /**
- * Returns the function that renders the card. It renders nothing until the unit has started.
- * @param {Context} context
- * @param {Resource<Scoreboard>} scoreboard
- * @param {boolean} mayReadNeeds False if the user may see only the unit's goals.
+ * Says which goal and year the map or chart shows.
+ * @param {Scoreboard} scoreboard
+ * @param {Goal} goal
+ * @param {number} year
  */
-export function createSupportCard({ session, unit }, scoreboard, mayReadNeeds) {
+function renderCaption(scoreboard, goal, year) {
+  const isLastYear = year < scoreboard.year;
+  const lead = isLastYear
+    ? t("overview.compared_last_year", { year: describeYear(goal, year) })
+    : t("overview.compared");
+  const goalLink = html`<a href=${goalUrl({ ...scoreboard, year }, goal.key)}>${goalName(goal.key)}</a>`;
+  return html`<p class="soft">${lead} ${goalLink}</p>`;
+}
+
+/**
+ * Starts to load the card's data, and returns the function that renders it.
+ * @param {Context} context
+ * @param {Resource<Scoreboard>} scoreboardResource
+ * @param {boolean} mayReadNeeds False if the user may see only the goals, and so gets no list.
+ */
+export function createSupportCard({ session, unit }, scoreboardResource, mayReadNeeds) {
   const level = unit.kind === "party" ? "district" : "branch";
-  const needs = mayReadNeeds
+  // The server lists the units with the greatest need first.
+  const summaries = mayReadNeeds
     ? createResource(() => get("/membership/support-needs", { query: { unit: unit.code } }))
     : null;
   const geography = createResource(() => fetchGeography(unit));
-  const resultsOf = followResults(level);
-  const givesSupport = mayReadNeeds && session.scopes.includes("metrics:targets");
-  const url = (/** @type {string} */ code) =>
-    givesSupport ? buildUrl(`/units/${code}`) : buildUrl("/", { unit: code });
+  const loadBreakdown = createBreakdownLoader(level);
+  // The screens under `/units`, on which support is agreed, are for officers who may set targets. Other users get links
+  // to each unit's ordinary overview.
+  const mayOpenUnitScreens = mayReadNeeds && session.scopes.includes("metrics:targets");
+  /** @param {string} code */
+  const urlOf = (code) => (mayOpenUnitScreens ? buildUrl(`/units/${code}`) : buildUrl("/", { unit: code }));
 
-  /** @type {(shown: Scoreboard, goal: Goal, results: Metrics["BreakdownResponse"], places: Awaited<ReturnType<typeof fetchGeography>>) => unknown} */
-  function view(shown, goal, { year, children }, { map }) {
-    const isLastYear = year < shown.year;
-    const units = rank({ ...shown, year }, goal, withMembers(children));
-    const needy = needs?.value?.items.filter(({ need }) => need > 0).slice(0, MAX_UNITS) ?? [];
-    const basis = isLastYear
-      ? t("overview.compared_last_year", { year: describeYear(goal, year) })
-      : t("overview.compared");
-    const compared = html`<a href=${goalUrl({ ...shown, year }, goal.key)}>${goalName(goal.key)}</a>`;
-    const list =
-      needs &&
-      html`<div class="stack">
-        <h2>${t(`overview.support.${level}`)}</h2>${renderResource(needs, () => renderSupportList(needy, url))}
-        ${givesSupport ? html`<a href=${buildUrl("/units")}>${t("overview.support")}</a>` : nothing}
-      </div>`;
-    return html`<div class="support">
-      ${list}
-      <div class="where">
-        <p class="soft">${basis} ${compared}</p>
-        ${map ? renderProgressMap(goal, map, units, needy) : renderRankedChart(goal, units)}
-      </div>
-      ${map ? html`${renderLegend(map, units)}<details><summary>${t("overview.as_list")}</summary>${renderRankedChart(goal, units)}</details>` : nothing}
+  /** @param {UnitSummary[]} unitsInNeed */
+  function renderListSection(unitsInNeed) {
+    if (!summaries) return null;
+    return html`<div class="stack">
+      <h2>${t(`overview.support.${level}`)}</h2>${renderResource(summaries, () => renderUnitsInNeed(unitsInNeed, urlOf))}
+      ${mayOpenUnitScreens ? html`<a href=${buildUrl("/units")}>${t("overview.support")}</a>` : nothing}
     </div>`;
   }
+
+  /**
+   * @param {Scoreboard} scoreboard
+   * @param {Goal} goal
+   * @param {Breakdown} breakdown
+   * @param {UnitMap | null} map
+   */
+  function renderContent(scoreboard, goal, { year, children }, map) {
+    const results = rankResults({ ...scoreboard, year }, goal, withMembers(children));
+    const allSummaries = summaries?.value?.items ?? [];
+    const unitsInNeed = allSummaries.filter(({ need: score }) => score > 0).slice(0, MAX_LISTED_UNITS);
+    const chart = renderRankedChart(goal, results);
+    // With a map, the chart is folded away below it.
+    const belowMap = map
+      ? html`${renderLegend(map, results)}<details><summary>${t("overview.as_list")}</summary>${chart}</details>`
+      : nothing;
+    return html`<div class="support">
+      ${renderListSection(unitsInNeed)}
+      <div class="where">
+        ${renderCaption(scoreboard, goal, year)}
+        ${map ? renderProgressMap(goal, map, results, unitsInNeed) : chart}
+      </div>
+      ${belowMap}
+    </div>`;
+  }
+
   return () => {
-    const shown = scoreboard.value;
-    const goal = shown && leadingGoal(shown);
-    if (!shown || !goal || goal.status === "not_started") return null;
-    const results = resultsOf(shown, goal);
-    if (results.value?.children.every(({ members }) => !members)) return null;
-    const content = renderResource(results, (found) =>
-      renderResource(geography, (places) => view(shown, goal, found, places)),
+    const scoreboard = scoreboardResource.value;
+    const goal = scoreboard && goalToCompare(scoreboard);
+    if (!scoreboard || !goal || goal.status === "not_started") return null;
+    const breakdown = loadBreakdown(scoreboard, goal);
+    // Until some unit below has members, there is nothing to compare and nobody to support.
+    if (breakdown.value?.children.every(({ members }) => !members)) return null;
+    const content = renderResource(breakdown, (loadedBreakdown) =>
+      renderResource(geography, ({ map }) => renderContent(scoreboard, goal, loadedBreakdown, map)),
     );
     return card({}, content);
   };

@@ -50,12 +50,12 @@ export function createUnplannedBranchesView({ unit }) {
     ],
   });
   /** @param {Awaited<ReturnType<typeof fetchUnplanned>>} value */
-  const view = ({ missing, branches }) =>
+  const renderBranches = ({ missing, branches }) =>
     html`${renderMissingNotice(missing)}${branches.length || !missing.length ? table.render(branches) : nothing}`;
   const back = { label: t("overview.title"), href: buildUrl("/") };
   return () =>
     page(
       { title: t("week.unplanned"), subtitle: t("week.why.support_branches"), back },
-      card({}, renderResource(unplanned, view)),
+      card({}, renderResource(unplanned, renderBranches)),
     );
 }

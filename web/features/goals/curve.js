@@ -18,7 +18,7 @@ import { t } from "./texts/index.js";
 const WIDTH = 280;
 const HEIGHT = 64;
 const MAX_DAILY_POINTS = 60;
-const WEEK_DAYS = 7;
+const DAYS_PER_WEEK = 7;
 
 /**
  * Returns the values to render. A yearly sum, such as members recruited, starts at zero.
@@ -27,10 +27,10 @@ const WEEK_DAYS = 7;
 function samplesOf(year, goal, points) {
   const endOfLastYear = Date.UTC(year - 1, 11, 31);
   const endOfYear = Date.UTC(year, 11, 31);
-  const thisYears = points.filter(({ to }) => Date.parse(to) > endOfLastYear);
+  const pointsOfYear = points.filter(({ to }) => Date.parse(to) > endOfLastYear);
   // One point a week, ending with today's, gives a calmer curve than one a day.
-  const weekly = thisYears.filter((_, index) => (thisYears.length - 1 - index) % WEEK_DAYS === 0);
-  const drawn = thisYears.length > MAX_DAILY_POINTS ? weekly : thisYears;
+  const weekly = pointsOfYear.filter((_, index) => (pointsOfYear.length - 1 - index) % DAYS_PER_WEEK === 0);
+  const drawn = pointsOfYear.length > MAX_DAILY_POINTS ? weekly : pointsOfYear;
   const samples = drawn.flatMap(({ to, value, total }) => {
     const shareOfYear = (Date.parse(to) - endOfLastYear) / (endOfYear - endOfLastYear);
     return value === null ? [] : [{ shareOfYear, value: total ?? value }];

@@ -1,12 +1,24 @@
 /**
- * The pieces from which screens build a goal's card or row, so that all of them word it alike: its name, its result
- * ("23 of 28"), its status tag and its bar.
+ * The names, wordings, tags and bars from which screens build a goal's card or row, so that all of them show it alike.
  *
- * A goal's `counts` names its counter, and after a dot possibly one part of it, as in `obligations.welcome_call`.
- * Its `kind` is `flow`, `stock`, `share`, `panel` (a share from the member panel), or `ceiling`, which is a flow whose
- * target is a maximum, such as departures.
+ * A goal is something that the party follows up, such as recruiting. The `programme`, which is the party's
+ * configuration, defines the goals. Each unit (the party, a district, a branch, or an association within a branch) has
+ * a result for each goal and year: a `value`, a `status` such as "behind", and possibly a `target`. A target of 0 means
+ * no target. A scoreboard has all of a unit's results for one year.
+ *
+ * A goal's `kind` says what the value is, and how it is worded:
+ *
+ *     flow      a sum for the year, such as members recruited        23 of 28
+ *     ceiling   a sum that must not exceed the target: departures    5 of at most 7
+ *     stock     a number on one day, such as members in all          410 of 450
+ *     share     a fraction, such as welcome calls made in time       96% (target 75%)
+ *     panel     the fraction of good answers in the member survey    54%, up from 50%
+ *
+ * A goal's `counts` is a text that names its counter, which is the thing that it counts, such as "conversations". After
+ * a dot, it can name one category of that counter: "conversations.door" counts only the conversations at doors.
  */
 
+/** @import { Content, IconName } from "../../types.js" */
 import { capitalise, compareTexts, formatNumber, formatPercent, thisYear } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
@@ -19,138 +31,199 @@ import { isTextKey, t } from "./texts/index.js";
 await loadStyles(new URL("goals.css", import.meta.url));
 
 /** @typedef {Metrics["ScoreboardResponse"]} Scoreboard */
-/** @typedef {Metrics["GoalResponse"]} Goal */
 /**
- * One unit's result for a goal. `lapsed` counts the lapsed memberships that nobody has ended yet. A number of departures
- * is `provisional` while it will still rise, because memberships that were not renewed remain to be ended.
- * @typedef {Pick<Goal, "value" | "target" | "status"> & {provisional?: boolean, kind?: string, lapsed?: number, yes_or_no?: boolean}} Result
+ * A goal, together with one unit's result for it.
+ * @typedef {Metrics["GoalResponse"]} Goal
+ */
+/**
+ * One unit's result for a goal.
+ * @typedef {object} Result
+ * @property {Goal["value"]} value
+ * @property {Goal["target"]} target
+ * @property {Goal["status"]} status
+ * @property {string} [kind] The goal's kind.
+ * @property {boolean} [yes_or_no] Whether 1 means yes and 0 no, as for whether a branch has a chair.
+ * @property {number} [lapsed] How many people stopped paying long ago, but are members until an officer ends that.
+ * @property {boolean} [provisional] Whether a number of departures can still rise, as unpaid memberships are ended.
+ */
+/**
+ * A figure is a value that is worded with its target, such as "23 of 28". `baseline` is the value before the party
+ * began to follow up the goal.
+ * @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure
  */
 
-const COLOURS = /** @type {const} */ ({
-  met: "success",
-  on_pace: "success",
-  behind: "warning",
-  missed: "warning",
-  no_target: "neutral",
-  no_baseline: "neutral",
-  nothing: "neutral",
-  not_started: "neutral",
-  too_early: "neutral",
-  not_measured: "neutral",
-  no_clear_change: "neutral",
-  too_close: "neutral",
-  closed: "neutral",
-});
+// What a goal counts
 
-/** @type {Partial<Record<Goal["status"], import("../../types.js").IconName>>} */
-const ICONS = { met: "check", on_pace: "trending-up", behind: "clock" };
+/** @param {Pick<Goal, "kind">} goal */
+export const isSum = ({ kind }) => kind === "flow" || kind === "ceiling";
 
-/** The statuses, and "nothing" for a target without a value: see `stateOf`. */
-export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
+/** @param {Pick<Goal, "kind">} goal */
+export const isShare = ({ kind }) => kind === "share" || kind === "panel";
 
 /**
- * A goal's name. A goal that was added to the programme after the page loaded is shown by its key.
- * @param {string} key
- */
-export const goalName = (key) => translate(programme.goals[key]?.name) || key.replaceAll("_", " ");
-
-/**
- * What a goal counts, if the programme says so.
- * @param {string} key
- */
-export const meaningOf = (key) => translate(programme.goals[key]?.meaning);
-
-/**
- * A goal's counter without its part: `obligations` for `obligations.welcome_call`.
+ * Returns "conversations" for both "conversations" and "conversations.door".
  * @param {{counts: string}} goal
  */
 export const counterOf = ({ counts }) => counts.split(".")[0];
 
 /**
- * Whether a goal is about offering a course that members are owed.
+ * Whether a goal is about offering courses. The counter "obligations" counts what the party owes its members. One of its
+ * categories is the welcome call to a new member, and each of the others is the offer of one course.
  * @param {{counts: string}} goal
  */
-export const isOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
+export const isCourseOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
+
+// Which units and goals are shown
 
 /**
- * Whether a unit has goals. A side organisation has none, since its clubs count in their branches.
+ * Whether a unit has goals. A side organisation, such as the youth league, has none, because what its local clubs do
+ * is counted in the branches where they lie.
  * @param {{kind: string}} unit
  */
 export const isMeasured = ({ kind }) => kind !== "side_organisation";
 
 export const renderNotMeasured = () => card({}, emptyState(t("goals.not_measured")));
 
-/** The counters that count units, such as the branches that have a union leader. */
-const UNIT_COUNTERS = ["roles", "conference", "commitments"];
+/**
+ * The counters of what is asked of every unit at some level, such as of every branch: to have a certain officer, to
+ * attend the yearly conference, and to fulfil the duties that the programme lists.
+ */
+const PER_UNIT_COUNTERS = ["roles", "conference", "commitments"];
 
 /**
- * Whether a goal is relevant to the unit whose result this is. A goal that counts branches is irrelevant to an
- * association, for example, which shows in that the association has neither a value nor a target for it.
- * Nor is it relevant to a closed unit, which needs no officers.
- * @type {(goal: Goal, result?: Result) => boolean}
+ * Whether a goal is relevant to a unit. Most goals always are. But "every branch has a chair" asks nothing of an
+ * association, which therefore has no target for it, and asks nothing of a unit that has closed down.
+ * @param {Goal} goal
+ * @param {Result} result The unit's result. The default is the result that `goal` itself holds.
  */
-export function appliesTo(goal, { value, status } = goal) {
-  if (!UNIT_COUNTERS.includes(counterOf(goal) ?? "")) return true;
-  return Boolean(value) || (status !== "no_target" && status !== "closed");
+export function appliesTo(goal, result = goal) {
+  const isPerUnit = PER_UNIT_COUNTERS.includes(counterOf(goal) ?? "");
+  if (!isPerUnit) return true;
+  if (result.value) return true;
+  return result.status !== "no_target" && result.status !== "closed";
 }
 
 /**
- * Whether a goal has a result that is worth a row on the goal board.
+ * Whether a goal has a result that is worth a row.
  * @param {Goal} goal
  */
 export function hasSomethingToShow(goal) {
-  // "No" would blame a branch for missing a conference that has not been held yet.
+  if (!appliesTo(goal)) return false;
+  if (goal.value === null || goal.status === "not_started") return false;
+  // Until the conference is held, no branch has attended it. The row would say "No", as if the branch had stayed away.
   const awaitsConference = goal.counts === "conference" && !goal.value && goal.status === "too_early";
-  return appliesTo(goal) && goal.value !== null && goal.status !== "not_started" && !awaitsConference;
+  return !awaitsConference;
 }
 
 /**
- * Leaves out the units that have neither members nor a result. Before the register is imported, all are kept.
+ * Leaves out the units that have neither members nor a value.
  * @template {{members?: number, value: number | null}} UnitResult
  * @param {UnitResult[]} results
  */
-export const withMembers = (results) =>
-  results.some((result) => result.members) ? results.filter((result) => result.members || result.value) : results;
+export function withMembers(results) {
+  // Until the party has imported its member register, no unit has members, so that says nothing about a unit.
+  const isRegisterImported = results.some((result) => result.members);
+  if (!isRegisterImported) return results;
+  return results.filter((result) => result.members || result.value);
+}
+
+// Names
 
 /**
- * The name of a figure without a target, or of an arena, a source or a reason for leaving.
+ * Stands in for a missing name, as when the programme has changed since the page loaded.
  * @param {string} key
  */
-export function labelOf(key) {
-  const name = `goals.name.${key}`;
-  return isTextKey(name) ? t(name) : key.replaceAll("_", " ");
+const keyAsName = (key) => key.replaceAll("_", " ");
+
+/** @param {string} goalKey */
+export const goalName = (goalKey) => translate(programme.goals[goalKey]?.name) || keyAsName(goalKey);
+
+/**
+ * Returns the programme's explanation of what a goal counts, or "".
+ * @param {string} goalKey
+ */
+export const goalMeaning = (goalKey) => translate(programme.goals[goalKey]?.meaning);
+
+/**
+ * Returns a name from the application's own texts, for something that the programme does not name. That is either a
+ * category, such as "door", or a statistic, which is a number that is shown without being a goal, such as "guests".
+ * @param {string} key
+ */
+export function builtInName(key) {
+  const textKey = `goals.name.${key}`;
+  return isTextKey(textKey) ? t(textKey) : keyAsName(key);
 }
 
 /**
- * What a figure without a target counts.
+ * Returns the explanation of what a statistic counts, or "".
  * @param {string} key
  */
-export function definitionOf(key) {
-  const meaning = `goals.meaning.${key}`;
-  return isTextKey(meaning) ? t(meaning) : "";
+export function statisticMeaning(key) {
+  const textKey = `goals.meaning.${key}`;
+  return isTextKey(textKey) ? t(textKey) : "";
 }
 
 /**
- * The name of one of the parts that a goal is made up of. A kind that has left the programme has only its key.
  * @param {{counts: string}} goal
- * @param {string} key
+ * @param {string} category One of those that make up the goal's value, such as "door" for conversations.
  */
-export function partName(goal, key) {
-  const counter = counterOf(goal) ?? "";
-  if (counter === "roles") return capitalise(translate(programme.levels[key]?.other));
-  if (!["courses", "activities", "participants", "guests"].includes(counter)) return labelOf(key);
-  const name = counter === "courses" ? programme.course_kinds[key] : programme.activity_kinds[key]?.name;
-  return translate(name) || key.replaceAll("_", " ");
+export function categoryName(goal, category) {
+  switch (counterOf(goal)) {
+    case "roles": {
+      // Officers are counted by the level of their unit, so the name is a plural such as "Branches".
+      const pluralOfLevel = programme.levels[category]?.other;
+      return capitalise(translate(pluralOfLevel));
+    }
+    case "courses":
+      return translate(programme.course_kinds[category]) || keyAsName(category);
+    case "activities":
+    case "participants":
+    case "guests":
+      return translate(programme.activity_kinds[category]?.name) || keyAsName(category);
+    default:
+      return builtInName(category);
+  }
 }
 
 /**
- * Whether the value is a sum for the year, which grows from day to day.
- * @param {Pick<Goal, "kind">} goal
+ * Returns the label for members who still wait for a welcome call or a course offer, but whose deadline has not passed.
+ * @param {{counts: string}} goal
  */
-export const isSum = ({ kind }) => kind === "flow" || kind === "ceiling";
+export const waitingLabel = (goal) => t(isCourseOffer(goal) ? "goals.not_yet_late_offer" : "goals.not_yet_late");
 
-/** @param {Pick<Goal, "kind">} goal */
-export const isShare = ({ kind }) => kind === "share" || kind === "panel";
+// The status tag
+
+/** A result's state is what its tag says. The states are the server's statuses, and "nothing": see `goalState`. */
+const STATE_COLOURS = /** @type {const} */ ({
+  met: "success",
+  on_pace: "success", // The value is as good as is expected by today.
+  behind: "warning",
+  missed: "warning",
+  no_target: "neutral",
+  no_baseline: "neutral", // The target would follow from the baseline, which is unknown.
+  nothing: "neutral", // There is a target, but nothing to count yet.
+  not_started: "neutral", // The unit has neither members nor a result.
+  too_early: "neutral", // It is too early in the year to judge.
+  not_measured: "neutral", // The member survey was not run in this year.
+  no_clear_change: "neutral", // A survey result is within the margin of error of its baseline.
+  too_close: "neutral", // A survey result is within the margin of error of its target.
+  closed: "neutral", // The unit has closed down.
+});
+
+/** @type {Partial<Record<Goal["status"], IconName>>} */
+const STATUS_ICONS = { met: "check", on_pace: "trending-up", behind: "clock" };
+
+export const STATES = /** @type {(keyof typeof STATE_COLOURS)[]} */ (Object.keys(STATE_COLOURS));
+
+/**
+ * Returns the state to show. The server also says "no_target" if there is a target but no value to compare with it, as
+ * when no welcome call has been due yet. "No target set" would be untrue then, so that case has a state of its own.
+ * @param {Result} result
+ */
+export function goalState({ status, target }) {
+  if (status === "no_target" && target !== null) return "nothing";
+  return status;
+}
 
 /** @param {Result} result */
 export const isBehind = ({ status }) => status === "behind" || status === "missed";
@@ -163,33 +236,17 @@ export const isBehind = ({ status }) => status === "behind" || status === "misse
 export const behindFirst = (results) =>
   [...results].sort((a, b) => Number(isBehind(b)) - Number(isBehind(a)) || compareTexts(a.name, b.name));
 
-/**
- * The status, or "nothing" if there is a target but no value yet.
- * @param {Result} result
- */
-export const goalState = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
-
-/**
- * The status as a tag. A provisional success may yet turn into a failure, so it says "so far", and is not green.
- * @param {Result} result
- */
+/** @param {Result} result */
 export function renderGoalStatusTag(result, { hasIcon = false } = {}) {
-  const text = t(`goals.state.${goalState(result)}`);
-  const colour = COLOURS[goalState(result)];
-  if (result.provisional && colour === "success") return tag(t("goals.so_far", { status: text }));
-  return tag(text, colour, hasIcon ? ICONS[result.status] : undefined);
+  const state = goalState(result);
+  const text = t(`goals.state.${state}`);
+  const colour = STATE_COLOURS[state];
+  const mayStillFail = colour === "success" && result.provisional;
+  if (mayStillFail) return tag(t("goals.so_far", { status: text }));
+  return tag(text, colour, hasIcon ? STATUS_ICONS[result.status] : undefined);
 }
 
-/**
- * Says that lapsed members are still included in a number of members, or still missing from a number of departures.
- * @param {{kind: string, lapsed?: number, provisional?: boolean}} goal
- */
-export function renderLapseNote({ kind, lapsed: count, provisional }) {
-  const sentences = [];
-  if (provisional) sentences.push(t("goals.provisional"));
-  if (count) sentences.push(t(kind === "ceiling" ? "goals.lapsed.missing" : "goals.lapsed.included", { count }));
-  return sentences.length ? html`<small class="soft">${sentences.join(" ")}</small>` : nothing;
-}
+// The value and its target in words
 
 /**
  * @param {Pick<Goal, "kind">} goal
@@ -202,8 +259,8 @@ export function formatValue(goal, value) {
 }
 
 /**
- * What is expected by today, without fractions of people. A limit is rounded down, because one departure is already too
- * many where 0.6 are expected.
+ * Returns how much of the target is expected by today, without fractions of people. A ceiling is rounded down, because
+ * one departure is already too many where 0.6 are expected.
  * @param {Pick<Goal, "kind" | "expected">} goal
  */
 export function expectedText(goal) {
@@ -212,42 +269,7 @@ export function expectedText(goal) {
 }
 
 /**
- * Marks a target that was set for an earlier year.
- * @param {number | null | undefined} year
- */
-export const renderCarriedNote = (year) =>
-  year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
-
-/**
- * Whether a result is compared with the unit's own target, because it has no other.
- * @param {Partial<Pick<Goal, "target_from">>} goal
- */
-export const isJudgedByOwnTarget = ({ target_from }) => target_from === "local";
-
-/**
- * Marks a figure such as "0 of 12", if the 12 is the unit's own target.
- * @param {Partial<Pick<Goal, "target_from">>} goal
- */
-export const renderOwnTargetNote = (goal) =>
-  isJudgedByOwnTarget(goal) ? html`<small class="detail">${t("goals.local_target")}</small>` : nothing;
-
-/**
- * A unit's own target, if it has set one. Its number is left out where the figure already has it.
- * @param {Goal} goal
- */
-export function renderOwnTarget(goal) {
-  if (!goal.local_target) return nothing;
-  const number = isJudgedByOwnTarget(goal) ? nothing : html`: <b>${formatValue(goal, goal.local_target)}</b>`;
-  return html`<small class="nowrap">${t("goals.local_target")}${number}</small>`;
-}
-
-/**
- * What it takes to word a result with its target.
- * @typedef {Pick<Goal, "kind" | "value" | "target" | "baseline"> & {yes_or_no?: boolean}} Figure
- */
-
-/**
- * A result without its target: `23`, `54%` or `Yes`.
+ * Returns the value alone: "23", "54%" or "Yes".
  * @param {Pick<Figure, "kind" | "value" | "yes_or_no">} goal
  */
 export function valueText(goal) {
@@ -256,96 +278,160 @@ export function valueText(goal) {
 }
 
 /**
- * Compares a panel's result with its baseline.
- * @type {(share: number, baseline: number) => string}
+ * @param {number} share
+ * @param {number} baseline
  */
-function changeWords(share, baseline) {
+function compareWithBaseline(share, baseline) {
   if (formatPercent(share) === formatPercent(baseline)) return t("goals.unchanged");
   return t(share > baseline ? "goals.up_from" : "goals.down_from", { baseline: formatPercent(baseline) });
 }
 
 /**
- * What follows a result, with its leading space or comma: ` of 28`, ` of at most 7`, ` (target 75%)` or `, up from 50%`.
- * A target of 100 % goes without saying.
+ * Returns what follows the value, with its leading space or comma. The table at the top has an example of each kind.
  * @param {Figure} goal
  */
-function targetWords(goal) {
-  if (!goal.target || goal.yes_or_no) return "";
-  // A panel's target that equals its baseline only asks for an improvement, so name the change instead.
-  if (goal.kind === "panel" && goal.target === goal.baseline)
-    return goal.value === null ? "" : `, ${changeWords(goal.value, goal.baseline)}`;
-  const target = formatValue(goal, goal.target);
-  // "96% of 75%" would read as a share of a share.
-  if (isShare(goal)) return goal.target === 1 ? "" : ` ${t("goals.share_target", { target })}`;
-  return ` ${t(goal.kind === "ceiling" ? "goals.of_at_most" : "goals.of", { target })}`;
+function targetSuffix(goal) {
+  const { kind, value, target, baseline } = goal;
+  if (!target || goal.yes_or_no) return "";
+
+  const aimsToBeatBaseline = kind === "panel" && target === baseline;
+  if (aimsToBeatBaseline) return value === null ? "" : `, ${compareWithBaseline(value, baseline)}`;
+
+  const aimsAtEverybody = isShare(goal) && target === 1;
+  if (aimsAtEverybody) return ""; // "(target 100%)" goes without saying.
+
+  const params = { target: formatValue(goal, target) };
+  if (isShare(goal)) return ` ${t("goals.share_target", params)}`;
+  if (kind === "ceiling") return ` ${t("goals.of_at_most", params)}`;
+  return ` ${t("goals.of", params)}`;
 }
 
 /**
- * Words a result with its target, as in `23 of 28`. Every screen uses this wording.
+ * Returns the value with its target, such as "23 of 28".
  * @param {Figure} goal
  */
-export const figureText = (goal) => `${valueText(goal)}${targetWords(goal)}`;
+export const figureText = (goal) => `${valueText(goal)}${targetSuffix(goal)}`;
 
 /**
- * As `figureText`, with the result in bold.
+ * As `figureText`, with the value in bold.
  * @param {Figure} goal
- * @param {number | null} year Named where another year's results are shown beside it.
+ * @param {number | null} year Adds "in 2026". Pass it where another year's results are shown beside this one.
  */
 export function renderFigure(goal, year = null) {
-  const period = year ? ` ${t("goals.in_year", { year: String(year) })}` : "";
-  return html`<span class="figure"><b>${valueText(goal)}</b>${targetWords(goal)}${period}</span>`;
+  const yearSuffix = year ? ` ${t("goals.in_year", { year: String(year) })}` : "";
+  return html`<span class="figure"><b>${valueText(goal)}</b>${targetSuffix(goal)}${yearSuffix}</span>`;
 }
 
 /**
- * The label for members who still wait for a call or an offer, but whose deadline has not passed.
- * @param {{counts: string}} goal
- */
-export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offer" : "goals.not_yet_late");
-
-/**
- * The value as it would be if the lapsed memberships were ended, by which the status and the bar go.
- * With 5 lapsed, 100 members become 95, and 20 departures (a ceiling) become 25.
- * @param {Result} result
- */
-export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
-
-/**
- * The bar ends at the target, so a goal without one has no bar. Nor has a yes or no.
- * @param {Result} result
- */
-export const renderGoalBar = (result) =>
-  result.target && result.value !== null && !result.yes_or_no
-    ? bar(withoutLapsed(result) / result.target, { isBehind: isBehind(result) })
-    : nothing;
-
-/**
- * The URL of a unit's scoreboard, or of one of its goals.
- * @param {{unit: string, year: number}} view
- * @param {string} [goal]
- */
-export const goalUrl = ({ unit, year }, goal) =>
-  buildUrl("/goals", { unit, year: year === thisYear() ? null : year, goal });
-
-/**
- * A link to a goal's page. Only a count becomes a `countLink`, because that page lists the parts that add up to it.
- * A share, or a branch's yes or no, has no such parts.
- * @type {(goal: Pick<Figure, "kind" | "value" | "yes_or_no">, url: string, text: string) => import("../../types.js").Content}
- */
-export function renderValueLink(goal, url, text) {
-  if (goal.value === null || isShare(goal) || goal.yes_or_no) return html`<a href=${url}>${text}</a>`;
-  return countLink(goal.value, url, text);
-}
-
-/** @type {(scoreboard: Scoreboard, goal: Goal) => import("../../types.js").Content} */
-export const renderGoalLink = (scoreboard, goal) =>
-  renderValueLink(goal, goalUrl(scoreboard, goal.key), goalName(goal.key));
-
-/**
- * Words a wave's change in percentage points, and whether it exceeds the margin of error.
- * @param {Metrics["WaveResponse"]} wave
+ * Words the change since the previous survey in percentage points, and whether it exceeds the margin of error.
+ * @param {Metrics["WaveResponse"]} survey One run of the member survey.
  */
 export function describeChange({ change, more_than_noise }) {
   if (change === null) return "";
-  const points = `${change < 0 ? "−" : "+"}${formatNumber(100 * Math.abs(change))}`;
+  const sign = change < 0 ? "−" : "+";
+  const points = `${sign}${formatNumber(100 * Math.abs(change))}`;
   return t(more_than_noise ? "goals.real_change" : "goals.within_error", { points });
 }
+
+// Where a target comes from
+
+/**
+ * A target applies in later years too, until another is set. This renders "Carried over from 2025" for such a target.
+ * @param {number | null | undefined} year The earlier year for which the target was set, if any.
+ */
+export function renderCarriedNote(year) {
+  if (!year) return nothing;
+  return html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>`;
+}
+
+/**
+ * A unit's `target` is normally given by the unit above or by the programme. The unit can also set a `local_target` for
+ * itself, which the screens call "Own target". If the unit has no given target, its `target` is that local target.
+ * @param {Partial<Pick<Goal, "target_from">>} goal
+ */
+export const isJudgedByOwnTarget = ({ target_from }) => target_from === "local";
+
+/**
+ * Renders "Own target" for a figure such as "0 of 12", if the 12 is the local target.
+ * @param {Partial<Pick<Goal, "target_from">>} goal
+ */
+export function renderLocalTargetMark(goal) {
+  if (!isJudgedByOwnTarget(goal)) return nothing;
+  return html`<small class="detail">${t("goals.local_target")}</small>`;
+}
+
+/**
+ * Renders "Own target: 12", if the unit has a local target. The number is left out if the figure already has it.
+ * @param {Goal} goal
+ */
+export function renderLocalTarget(goal) {
+  if (!goal.local_target) return nothing;
+  const number = isJudgedByOwnTarget(goal) ? nothing : html`: <b>${formatValue(goal, goal.local_target)}</b>`;
+  return html`<small class="nowrap">${t("goals.local_target")}${number}</small>`;
+}
+
+// Lapsed members and the progress bar
+
+/**
+ * Returns the value as it will be once the lapsed memberships are ended. With 5 lapsed, 100 members become 95, and 20
+ * departures (a ceiling) become 25. The server judges the status by this value, so the bar uses it too.
+ * @param {Result} result
+ */
+export function withoutLapsed({ kind, value, lapsed = 0 }) {
+  const current = value ?? 0;
+  return kind === "ceiling" ? current + lapsed : current - lapsed;
+}
+
+/**
+ * Says that lapsed members are still included in a number of members, or still missing from a number of departures.
+ * @param {{kind: string, lapsed?: number, provisional?: boolean}} goal
+ */
+export function renderLapseNote({ kind, lapsed, provisional }) {
+  const sentences = [];
+  if (provisional) sentences.push(t("goals.provisional"));
+  if (lapsed) {
+    const textKey = kind === "ceiling" ? "goals.lapsed.missing" : "goals.lapsed.included";
+    sentences.push(t(textKey, { count: lapsed }));
+  }
+  return sentences.length ? html`<small class="soft">${sentences.join(" ")}</small>` : nothing;
+}
+
+/** @param {Result} result */
+export function renderGoalBar(result) {
+  if (!result.target || result.value === null || result.yes_or_no) return nothing;
+  const progress = withoutLapsed(result) / result.target;
+  return bar(progress, { isBehind: isBehind(result) });
+}
+
+// Links
+
+/**
+ * Returns the URL of a unit's scoreboard, or of one goal's page.
+ * @param {{unit: string, year: number}} unitAndYear
+ * @param {string} [goalKey]
+ */
+export function goalUrl({ unit, year }, goalKey) {
+  const yearUnlessCurrent = year === thisYear() ? null : year;
+  return buildUrl("/goals", { unit, year: yearUnlessCurrent, goal: goalKey });
+}
+
+/**
+ * Links to a goal's page. A `countLink` declares that the linked page lists rows that add up to the number. That holds
+ * for a count, but not for a share, or for a yes or no.
+ * @param {Pick<Figure, "kind" | "value" | "yes_or_no">} goal
+ * @param {string} url
+ * @param {string} text
+ * @returns {Content}
+ */
+export function renderValueLink(goal, url, text) {
+  const isCount = !isShare(goal) && !goal.yes_or_no;
+  if (isCount && goal.value !== null) return countLink(goal.value, url, text);
+  return html`<a href=${url}>${text}</a>`;
+}
+
+/**
+ * @param {Scoreboard} scoreboard
+ * @param {Goal} goal
+ */
+export const renderGoalLink = (scoreboard, goal) =>
+  renderValueLink(goal, goalUrl(scoreboard, goal.key), goalName(goal.key));

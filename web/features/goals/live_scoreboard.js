@@ -11,10 +11,10 @@ import { t } from "./texts/index.js";
 
 const SCOREBOARD_INTERVAL_MS = 2000;
 
-const PAUSED = "goals_paused";
+const PAUSED_STORAGE_KEY = "goals_paused";
 
 /** Figures that change by themselves can be paused (WCAG 2.2.2). The device keeps the choice for every screen with goals. */
-const isPaused = () => localStorage.getItem(PAUSED) === "true";
+const isPaused = () => localStorage.getItem(PAUSED_STORAGE_KEY) === "true";
 
 /**
  * Runs a task again and again, with a pause after each run.
@@ -43,23 +43,23 @@ export function loadScoreboard(query) {
  * Loads something that follows the goal board, without polling it too. The returned function takes the scoreboard's values
  * that it depends on. The first call starts to load, and a call with other values loads again.
  * @template T
- * @param {() => Promise<T>} read
+ * @param {() => Promise<T>} fetchValue
  * @returns {(values: unknown) => Resource<T>}
  */
-export function loadFollowing(read) {
+export function loadFollowing(fetchValue) {
   /** @type {Resource<T> | undefined} */
   let resource;
   let loadedFor = "";
   return (values) => {
     if (JSON.stringify(values) !== loadedFor) resource?.refetch();
     loadedFor = JSON.stringify(values);
-    resource ??= createResource(read);
+    resource ??= createResource(fetchValue);
     return resource;
   };
 }
 
 function togglePause() {
-  localStorage.setItem(PAUSED, String(!isPaused()));
+  localStorage.setItem(PAUSED_STORAGE_KEY, String(!isPaused()));
   rerender();
 }
 

@@ -1,15 +1,15 @@
-/** The ways to the page of targets. */
+/** Links to the page of targets. */
 
 import { thisYear } from "../../texts/formats.js";
 import { button } from "../../ui/layout.js";
 import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {{unit: string, year: number}} View */
+/** @typedef {{unit: string, year: number}} UnitAndYear */
 
 /**
  * The URL of a unit's targets, or of one goal's breakdown.
- * @param {View} view
+ * @param {UnitAndYear} unitAndYear
  * @param {string} [goal]
  */
 export const targetsUrl = ({ unit, year }, goal) =>

@@ -8,7 +8,7 @@ import { t } from "./texts/index.js";
 /**
  * A `y` that is NaN leaves a gap.
  * @typedef {{x: number, y: number}} Point
- * @typedef {{label: string, look: keyof typeof LOOKS, points: Point[]}} Line
+ * @typedef {{label: string, style: keyof typeof LINE_STYLES, points: Point[]}} Line
  * @typedef {object} Plot
  * @property {Line[]} lines The most important first.
  * @property {{min: number, max: number, ticks: number[], formatTick: (x: number) => string, format: (x: number) => string}} x
@@ -16,7 +16,7 @@ import { t } from "./texts/index.js";
  */
 
 /** The lines also differ in width or dashes, for users who cannot tell the colours apart. */
-const LOOKS = {
+const LINE_STYLES = {
   main: { colour: "--good", borderWidth: 3 },
   target: { colour: "--ink", borderWidth: 1.5, borderDash: [7, 4] },
   other: { colour: "--behind", borderWidth: 1.5 },
@@ -29,10 +29,10 @@ const colourOf = (name) => getComputedStyle(document.body).getPropertyValue(name
  * @param {Line} line
  * @returns {ChartDataset<"line", Point[]>}
  */
-function datasetOf({ label, look, points }) {
-  const { colour, ...stroke } = LOOKS[look];
+function datasetOf({ label, style, points }) {
+  const { colour, ...stroke } = LINE_STYLES[style];
   const colours = { borderColor: colourOf(colour), backgroundColor: colourOf(colour) };
-  const pointRadius = look === "main" && points.length < 15 ? 3.5 : 0;
+  const pointRadius = style === "main" && points.length < 15 ? 3.5 : 0;
   return { label, data: points, pointRadius, clip: 8, ...stroke, ...colours };
 }
 
@@ -42,7 +42,7 @@ function datasetOf({ label, look, points }) {
  */
 function optionsOf({ x, y }) {
   const axis = { grid: { color: colourOf("--line") }, border: { display: false } };
-  const color = colourOf("--soft");
+  const tickColour = colourOf("--soft");
   return {
     animation: false,
     maintainAspectRatio: false,
@@ -54,12 +54,22 @@ function optionsOf({ x, y }) {
         min: x.min,
         max: x.max,
         afterBuildTicks: (scale) => Object.assign(scale, { ticks: x.ticks.map((value) => ({ value })) }),
-        ticks: { color, maxRotation: 0, autoSkipPadding: 8, callback: (value) => x.formatTick(Number(value)) },
+        ticks: {
+          color: tickColour,
+          maxRotation: 0,
+          autoSkipPadding: 8,
+          callback: (value) => x.formatTick(Number(value)),
+        },
       },
       y: {
         ...axis,
         beginAtZero: y.isFromZero,
-        ticks: { color, maxTicksLimit: 6, precision: y.isShare ? 2 : 0, callback: (value) => y.format(Number(value)) },
+        ticks: {
+          color: tickColour,
+          maxTicksLimit: 6,
+          precision: y.isShare ? 2 : 0,
+          callback: (value) => y.format(Number(value)),
+        },
       },
     },
     plugins: {

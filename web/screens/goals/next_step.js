@@ -1,10 +1,16 @@
-/** The one button on a goal's page, which leads to the screen where an officer can work towards the goal. */
+/**
+ * The button on a goal's page that leads to the next step: the screen where an officer can work towards the goal.
+ *
+ * The step depends on the goal's `counts`, a text that names its counter, which is the thing that it counts. After a
+ * dot, it can name one category: "conversations.door" has the counter "conversations" and the category "door". The
+ * server's list of counters is in infra/programme/counters.py.
+ */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
 /** @import { Goal } from "../../features/goals/goal_card.js" */
-/** @import { Subject } from "./detail.js" */
+/** @import { GoalPage } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { counterOf, isOffer } from "../../features/goals/goal_card.js";
+import { counterOf, isCourseOffer } from "../../features/goals/goal_card.js";
 import { thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { html, nothing } from "../../ui/html.js";
@@ -15,8 +21,13 @@ import { rightsOf } from "./targets/rights.js";
 import { t } from "./texts/index.js";
 
 /**
- * `path` and `scope` are those of a screen in routes.js, which a screen cannot import. A test compares them.
- * @typedef {{label: string, path: string, scope: string, query?: Record<string, string>, count?: number}} Step
+ * A step's `path` and `scope` repeat those of its screen in routes.js, which a screen cannot import. A test compares them.
+ * @typedef {object} Step
+ * @property {string} label
+ * @property {string} path
+ * @property {string} scope The permissions that the screen needs, separated by spaces.
+ * @property {Record<string, string>} [query]
+ * @property {number} [count] How many people the screen will list.
  */
 
 const RECRUIT = {
@@ -33,13 +44,15 @@ const REPORT_CONVERSATIONS = {
 };
 
 /**
- * The step of every counter in infra/programme/counters.py. A key with a dot overrides it for one part of the counter.
+ * The step of each counter. A key with a dot gives one category another step than the rest of its counter.
  * @type {Record<string, Step>}
  */
 const STEPS = {
   members: RECRUIT,
   recruited: RECRUIT,
+  // Members who have left, for example by not paying their fee.
   left: { label: t("goals.step.follow_up_fees"), path: "/fees", scope: "membership:fees" },
+  // People who are not members, but have agreed to be contacted.
   prospects: PLAN_ACTIVITY,
   mentorships: { label: t("goals.step.give_mentor"), path: "/calls", scope: "membership:welcome" },
   conversations: REPORT_CONVERSATIONS,
@@ -48,9 +61,12 @@ const STEPS = {
   participants: PLAN_ACTIVITY,
   guests: PLAN_ACTIVITY,
   signatures: { label: t("goals.step.gather_signatures"), path: "/petitions", scope: "membership:organise" },
+  // Consultations of the members that the unit's board has answered in time.
   answered_in_time: { label: t("goals.step.answer"), path: "/consultations", scope: "membership:organise mail:send" },
+  // Units that attended the party's yearly conference.
   conference: { label: t("goals.step.conference"), path: "/plan/conference", scope: "membership:organise" },
   courses: { label: t("goals.step.hold_course"), path: "/courses/sessions", scope: "training:write" },
+  // The share of members who got what the party owes them: the offer of a course, or a welcome call.
   obligations: { label: t("goals.step.offer"), path: "/courses", scope: "training:write" },
   "obligations.welcome_call": {
     label: t("goals.step.welcome"),
@@ -58,56 +74,76 @@ const STEPS = {
     scope: "membership:welcome",
     query: { list: "newcomers" },
   },
+  // The share of good answers to a question in the member survey.
   panel: { label: t("goals.step.consult"), path: "/consultations", scope: "membership:organise mail:send" },
   "panel.local_participation": PLAN_ACTIVITY,
   "panel.rewarding_conversation": PLAN_ACTIVITY,
+  // Units that have a certain officer, such as a chair.
   roles: { label: t("goals.step.appoint"), path: "/roles", scope: "membership:appoint" },
+  // Fulfilled duties, out of those that the party gives each unit.
   commitments: { label: t("goals.step.commitments"), path: "/roles/commitments", scope: "membership:organise" },
 };
 
 /**
- * Whether the unit itself lacks the officer that a goal counts. The goal's `split` counts the filled roles by level, so
- * a district with `{ branch: 3 }` has the officer in three branches, and none of its own.
- * @type {(goal: Goal, unit: Unit) => boolean}
+ * For a goal about a role, returns whether the unit itself must have that officer, and has none. The goal's `split`
+ * counts the officers by level, so a district with `{ branch: 3 }` has one in three branches, and none of its own.
+ * @param {Goal} goal
+ * @param {Unit} unit
  */
-function hasOwnVacancy({ key, split }, { kind }) {
-  const levels = programme.goals[key]?.levels ?? [];
-  return levels.includes(kind) && !split[kind];
+function hasOwnVacancy(goal, { kind: level }) {
+  const levelsThatNeedRole = programme.goals[goal.key]?.levels ?? [];
+  return levelsThatNeedRole.includes(level) && !goal.split[level];
 }
 
-/** @type {(goal: Goal, unit: Unit) => Step | undefined} */
+/**
+ * @param {Goal} goal
+ * @param {Unit} unit
+ * @returns {Step | undefined}
+ */
 function stepOf(goal, unit) {
-  if (goal.status === "closed") return undefined;
+  const hasUnitClosedDown = goal.status === "closed";
+  if (hasUnitClosedDown) return undefined;
   const counter = counterOf(goal) ?? "";
-  // The vacancies in the units below need no button, since they come first in the goal's table.
+  // The units below that lack the officer need no button, because the page lists them first in its table of units.
   if (counter === "roles" && !hasOwnVacancy(goal, unit)) return undefined;
   return STEPS[goal.counts] ?? STEPS[counter];
 }
 
 /**
- * Every officer may read every unit's goals, but may act only in and below their own unit.
- * @type {(context: Context, step: Step) => boolean}
+ * Every officer may read every unit's goals, but may act only within reach, which is in and below their own unit.
+ * @param {Context} context
+ * @param {Step} step
  */
 function mayTake(context, step) {
-  const hasScopes = step.scope.split(" ").every((scope) => context.session.scopes.includes(scope));
+  const neededScopes = step.scope.split(" ");
+  const hasScopes = neededScopes.every((scope) => context.session.scopes.includes(scope));
   return hasScopes && rightsOf(context).isWithinReach;
 }
 
 /**
- * Narrows the list of who is owed a course to the members whose invitation would count for the goal, if there are any.
- * For leader education, these are the officers whose offer is late, because they lower the share. For other courses,
- * they are the new members whose deadline is still to come this year, because a later offer does not count.
- * Returns null if nobody is owed the course.
- * @type {(step: Step, goal: Goal, unit: Unit) => Promise<Step | null>}
+ * The party must offer certain members a course before a deadline, and does so by inviting them. A goal such as
+ * "obligations.member_education" measures the share of them who got the offer. Its step lists those who still wait.
+ *
+ * This narrows that list to the members whose invitation would raise the share, if there are any. It returns null if
+ * nobody waits.
+ * @param {Step} step
+ * @param {Goal} goal
+ * @param {Unit} unit
+ * @returns {Promise<Step | null>}
  */
 async function fetchInvitationStep(step, goal, unit) {
-  const kind = /** @type {Training["ObligationResponse"]["kind"]} */ (goal.counts.split(".")[1]);
-  const stage = kind === "leader_education" ? "late" : "due_this_year";
-  const summary = await get("/training/obligations/summary", { query: { unit: unit.code, kind } });
+  const course = /** @type {Training["ObligationResponse"]["kind"]} */ (goal.counts.split(".")[1]);
+  const summary = await get("/training/obligations/summary", { query: { unit: unit.code, kind: course } });
+
+  // The goal for leader education accepts a late offer, and is lowered only by officers whose deadline has passed.
+  // Other goals accept only an offer in time, so they are raised by members whose deadline is still to come this year.
+  const stage = course === "leader_education" ? "late" : "due_this_year";
   const count = summary[stage];
-  if (count) return { ...step, label: t("goals.step.invite", { count }), query: { kind, stage }, count };
-  const owed = summary.open + summary.overdue;
-  return owed ? { ...step, query: { kind }, count: owed } : null;
+  if (count) return { ...step, label: t("goals.step.invite", { count }), query: { kind: course, stage }, count };
+
+  // All who still wait, whenever their deadline is: it has not passed for the `open`, and has for the `overdue`.
+  const waitingCount = summary.open + summary.overdue;
+  return waitingCount ? { ...step, query: { kind: course }, count: waitingCount } : null;
 }
 
 /** @param {Step} step */
@@ -116,12 +152,16 @@ const renderStepButton = ({ label, path, query, count }) =>
 
 /**
  * Returns the function that renders the button. Another year's goal has none, since today's work does not move it.
- * @type {(context: Context, subject: Subject) => () => Content}
+ * @param {Context} context
+ * @param {GoalPage} page
+ * @returns {() => Content}
  */
-export function createNextStep(context, { scoreboard, goal, load }) {
+export function createNextStep(context, { scoreboard, goal, createLiveResource }) {
   const step = stepOf(goal, context.unit);
-  if (!step || scoreboard.year !== thisYear() || !mayTake(context, step)) return () => nothing;
-  if (!isOffer(goal)) return () => renderStepButton(step);
-  const invitation = load(() => fetchInvitationStep(step, goal, context.unit));
-  return () => renderResource(invitation, (found) => (found ? renderStepButton(found) : nothing));
+  const isThisYear = scoreboard.year === thisYear();
+  if (!step || !isThisYear || !mayTake(context, step)) return () => nothing;
+  if (!isCourseOffer(goal)) return () => renderStepButton(step);
+  // A live resource is refetched when the goal's result changes.
+  const invitationStep = createLiveResource(() => fetchInvitationStep(step, goal, context.unit));
+  return () => renderResource(invitationStep, (narrowed) => (narrowed ? renderStepButton(narrowed) : nothing));
 }

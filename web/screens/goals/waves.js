@@ -1,8 +1,9 @@
 /** A goal of the member panel, wave by wave. */
 
 import { get } from "../../api/client.js";
+/** @import { Goal } from "../../features/goals/goal_card.js" */
 /** @import { Line, Plot } from "./chart.js" */
-/** @import { Subject } from "./detail.js" */
+/** @import { GoalPage } from "./detail.js" */
 import { describeChange, formatValue, goalName } from "../../features/goals/goal_card.js";
 import { formatDay, formatNumber } from "../../texts/formats.js";
 import { card, emptyState } from "../../ui/layout.js";
@@ -15,7 +16,7 @@ import { t } from "./texts/index.js";
 
 /**
  * Each share is a dot on its 95 % interval. A wave's x is its index in `shown`.
- * @param {Subject["goal"]} goal
+ * @param {Goal} goal
  * @param {Wave[]} shown
  * @returns {Plot}
  */
@@ -29,11 +30,11 @@ function plotOf(goal, shown) {
   const intervals = shown.flatMap(({ low, high }, x) => [point(x, low), point(x, high), gap(x)]);
   /** @type {Line[]} */
   const lines = [
-    { label: t("goals.value"), look: "main", points: shown.map(({ share }, x) => point(x, share)) },
-    { label: t("goals.interval"), look: "other", points: intervals },
+    { label: t("goals.value"), style: "main", points: shown.map(({ share }, x) => point(x, share)) },
+    { label: t("goals.interval"), style: "other", points: intervals },
   ];
   if (goal.target)
-    lines.push({ label: t("goals.target"), look: "target", points: [min, max].map((x) => point(x, goal.target)) });
+    lines.push({ label: t("goals.target"), style: "target", points: [min, max].map((x) => point(x, goal.target)) });
   const format = (/** @type {number} */ x) => {
     const wave = shown[x];
     return wave ? formatDay(wave.closed_on) : "";
@@ -46,11 +47,12 @@ function plotOf(goal, shown) {
 }
 
 /**
- * A section of a goal's page. The page's own `load` loads again whenever the goal changes.
- * @param {Subject} section
+ * A section of a goal's page. A live resource is refetched when the goal's result changes.
+ * @param {GoalPage} page
  */
-export function createWavesView({ scoreboard, goal, request: { path }, load }) {
-  const all = load(() => get("/metrics/goals/{key}/waves", { path, query: { unit: scoreboard.unit } }));
+export function createWavesView({ scoreboard, goal, createLiveResource }) {
+  const path = { key: goal.key };
+  const waves = createLiveResource(() => get("/metrics/goals/{key}/waves", { path, query: { unit: scoreboard.unit } }));
   const renderChart = createLineChart(goalName(goal.key));
   const format = (/** @type {number | null} */ share) => formatValue(goal, share);
   /** @type {Table<Wave>} */
@@ -69,7 +71,7 @@ export function createWavesView({ scoreboard, goal, request: { path }, load }) {
   return () =>
     card(
       { title: t("goals.waves") },
-      renderResource(all, (response) => {
+      renderResource(waves, (response) => {
         const shown = response.waves.filter((wave) => !wave.hidden);
         // The chart takes the same values as a table, for users who cannot see it.
         const asTable = table.render([...response.waves].reverse());

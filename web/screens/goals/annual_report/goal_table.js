@@ -1,138 +1,161 @@
 /**
- * The report's table of goals, with each goal's result, target and status.
+ * The annual report's table of goals, with each goal's result, its starting value (`baseline`) and its status.
  *
- * A goal's `split` depends on its kind. A sum has its parts, such as `{ door: 120, phone: 30 }`. A share of welcome
- * calls or course offers has how many members were `due` one, got it (`met`), or are `waiting` with time still left.
+ * A goal's `kind` says what its value is, and where the numbers behind the value are:
+ *
+ *     flow      a sum for the year, such as conversations    `split` has its categories: { door: 120, phone: 30 }
+ *     ceiling   a sum to keep low, namely departures         `split` has its categories
+ *     stock     a number on one day, such as members         none are shown
+ *     share     of welcome calls or course offers made       `split` counts members: see `renderObligationCounts`
+ *     panel     of good answers in a member survey           `wave` is the latest run of the survey
+ *
+ * The status is judged by `target`, which normally comes from the unit above or from the party's configuration. A unit
+ * can also set a `local_target` for itself, and if it has no other target, `target` is that local one. A target of 0
+ * means none. Both apply until they are changed: `carried_from` and `local_carried_from` have the year for which each
+ * was set, if that was an earlier year.
  */
 
+/** @import { Goal } from "./tables.js" */
 import {
+  builtInName,
   formatValue,
+  isCourseOffer,
   isJudgedByOwnTarget,
-  isOffer,
-  labelOf,
+  isSum,
   renderCarriedNote,
   renderFigure,
   renderGoalStatusTag,
   renderLapseNote,
-  renderOwnTargetNote,
+  renderLocalTargetMark,
   waitingLabel,
 } from "../../../features/goals/goal_card.js";
 import { formatNumber, formatPercent } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
-/** @import { Goal } from "./tables.js" */
 import { html, nothing } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
-import { hasResult, partOf, renderNameWithMeaning, renderSoft, renderTable } from "./tables.js";
+import { hasResult, partOf, renderMutedText, renderNameWithMeaning, renderTable } from "./tables.js";
 
-/**
- * Says why a goal has no result.
- * @param {Goal} goal
- */
-function missingResult(goal) {
+/** @param {Goal} goal */
+function explainMissingResult(goal) {
   if (goal.status === "not_reported") return t("annual_report.not_reported");
-  if (goal.status === "not_measured") return t("goals.state.not_measured");
-  if (goal.split.waiting) return waitingLabel(goal);
-  const isSurvey = Boolean(goal.wave);
-  return t(isSurvey ? "goals.too_few_answers" : "annual_report.nobody_due");
+  if (goal.status === "not_measured") return t("goals.state.not_measured"); // The year had no survey.
+  if (goal.split.waiting) return waitingLabel(goal); // No deadline for a call or an offer has passed yet.
+  if (goal.wave) return t("goals.too_few_answers");
+  return t("annual_report.nobody_due");
 }
 
 /**
- * A target that has no result beside it, written as `27` or `at most 27`.
+ * Returns "27" or "at most 27", for a target that has no result beside it.
  * @param {Goal} goal
  */
-function loneTarget(goal) {
+function formatTargetAlone(goal) {
   const target = formatValue(goal, goal.target);
   return goal.kind === "ceiling" ? t("goals.at_most", { target }) : target;
 }
 
 /**
- * A goal's result and target.
+ * Renders a result with its target, such as "23 of 28". Without a result, it says why, and then gives the target.
  * @param {Goal} goal
  */
 export function renderResult(goal) {
-  const notes = html`${renderOwnTargetNote(goal)}${renderCarriedNote(goal.carried_from)}`;
-  if (hasResult(goal)) return html`${renderFigure(goal)}${notes}`;
-  const hasTarget = goal.target && !goal.yes_or_no;
-  const target = hasTarget ? html`<small>${t("goals.target")}: ${loneTarget(goal)}</small>${notes}` : nothing;
-  return html`${renderSoft(missingResult(goal))}${target}`;
+  const targetNotes = html`${renderLocalTargetMark(goal)}${renderCarriedNote(goal.carried_from)}`;
+  if (hasResult(goal)) return html`${renderFigure(goal)}${targetNotes}`;
+  const reason = renderMutedText(explainMissingResult(goal));
+  // A yes-or-no goal, such as whether a branch has a chair, has the target 1, which is not worth showing.
+  if (!goal.target || goal.yes_or_no) return reason;
+  return html`${reason}<small>${t("goals.target")}: ${formatTargetAlone(goal)}</small>${targetNotes}`;
 }
 
 /**
- * The numbers behind a share. A survey has its answers and margin of error.
- * @param {Goal} goal
+ * Renders a survey's number of answers and its confidence interval.
+ * @param {Metrics["WaveResponse"]} wave
+ * @param {number} answers
  */
-function renderShareDetails(goal) {
-  const { wave } = goal;
-  if (!wave?.answers) return renderDeadlineDetails(goal);
-  const interval = `${formatPercent(wave.low ?? 0)}–${formatPercent(wave.high ?? 1)}`;
-  return html`<small>${t("annual_report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
+function renderSurveyDetails({ low, high }, answers) {
+  const interval = `${formatPercent(low ?? 0)}–${formatPercent(high ?? 1)}`;
+  return html`<small>${t("annual_report.answers", { count: answers })}</small><small>${interval}</small>`;
 }
 
 /**
- * The numbers behind a share of welcome calls or course offers. With 12 `due`, 2 `waiting` and 7 `met`, it says
- * "7 of 10", because the two are neither on time nor late yet. Those who took part in a course are counted out of all 12.
+ * Renders the numbers behind a share, and nothing for another kind of goal.
+ *
+ * Suppose that 12 members are `due` a course offer, 7 got it in time (`met`), 2 are `waiting` with time still left, and
+ * 4 `took_part` in the course. The two are neither on time nor late yet, so this says "7 of 10", and that 4 of the 12
+ * have taken the course.
  * @param {Goal} goal
  */
-function renderDeadlineDetails({ counts, value, split }) {
-  const { due, met = 0, took_part, waiting = 0 } = split;
+function renderObligationCounts(goal) {
+  const { due, met = 0, took_part, waiting = 0 } = goal.split;
   if (!due || due === waiting) return nothing;
-  const hasShare = value !== null;
-  const inTime = hasShare ? partOf(met, due - waiting) : t("annual_report.due", { count: due });
-  if (!took_part || !isOffer({ counts })) return html`<small>${inTime}</small>`;
+  const inTime = goal.value === null ? t("annual_report.due", { count: due }) : partOf(met, due - waiting);
+  if (!took_part || !isCourseOffer(goal)) return html`<small>${inTime}</small>`;
   return html`<small>${inTime}</small>
     <small>${t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) })}</small>`;
 }
 
 /**
- * A goal without a result is neither met nor missed.
+ * Renders the local target as a second target, unless the result is already shown against it.
  * @param {Goal} goal
  */
-export const renderGoalOutcome = ({ status, value, target, provisional }) =>
-  status === "not_reported" || value === null ? "" : renderGoalStatusTag({ status, value, target, provisional });
+function renderSecondTarget(goal) {
+  if (!goal.local_target || isJudgedByOwnTarget(goal)) return nothing;
+  const target = formatValue(goal, goal.local_target);
+  return html`<small>${t("goals.local_target")}: ${target}</small>${renderCarriedNote(goal.local_carried_from)}`;
+}
 
 /**
- * The unit's own target, if the result is compared with another.
+ * Renders a tag such as "Met". A goal without a result is neither met nor missed, and gets none.
  * @param {Goal} goal
  */
-const renderOwnTarget = (goal) =>
-  goal.local_target && !isJudgedByOwnTarget(goal)
-    ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>${renderCarriedNote(goal.local_carried_from)}`
-    : nothing;
+export function renderGoalStatus({ status, value, target, provisional }) {
+  if (status === "not_reported" || value === null) return "";
+  return renderGoalStatusTag({ status, value, target, provisional });
+}
+
+/** @param {Goal} goal */
+function renderNameCell(goal) {
+  // A text such as "Branches that have a chair" does not describe one branch's yes or no.
+  const meaning = goal.yes_or_no ? "" : translate(goal.meaning);
+  const unpaidMembershipsNote = renderLapseNote(goal);
+  return html`${renderNameWithMeaning(translate(goal.name), meaning)}${unpaidMembershipsNote}`;
+}
 
 /** @param {Goal} goal */
 function renderValueCell(goal) {
-  const provisional = goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing;
-  return html`${renderResult(goal)}${provisional}${renderShareDetails(goal)}${renderOwnTarget(goal)}`;
+  const { wave } = goal;
+  // A number of departures is provisional while it can still rise, as unpaid memberships are ended.
+  const provisionalNote = goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing;
+  const details = wave?.answers ? renderSurveyDetails(wave, wave.answers) : renderObligationCounts(goal);
+  return html`${renderResult(goal)}${provisionalNote}${details}${renderSecondTarget(goal)}`;
 }
 
 /** @param {Goal[]} goals */
-export const renderGoalTable = (goals) =>
-  renderTable(
-    [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")],
-    goals.map((goal) => [
-      html`${renderNameWithMeaning(translate(goal.name), goal.yes_or_no ? "" : translate(goal.meaning))}${renderLapseNote(goal)}`,
-      renderValueCell(goal),
-      formatValue(goal, goal.baseline),
-      renderGoalOutcome(goal),
-    ]),
-    "goals",
-  );
+export function renderGoalTable(goals) {
+  const headings = [t("annual_report.measure"), t("goals.value"), t("annual_report.baseline"), t("goals.status")];
+  const rows = goals.map((goal) => [
+    renderNameCell(goal),
+    renderValueCell(goal),
+    formatValue(goal, goal.baseline),
+    renderGoalStatus(goal),
+  ]);
+  return renderTable(headings, rows, "goals");
+}
 
 /**
- * Lists a goal's parts, such as "Conversations: door 120 · phone 30".
+ * Lists a sum's categories, the largest first: "Conversations: at the door 120 · by phone 30".
  * @param {Goal} goal
  */
-export function renderPartsSentence({ name, counts, kind, split, part_names }) {
-  // "In person" is the sum of other arenas.
-  const parts = Object.entries(split).filter(([key]) => key !== "in_person");
-  // For example, "conversations.door" counts a single part of the conversations.
-  const countsOnePart = counts.includes(".");
-  if (!parts.length || countsOnePart || !["flow", "ceiling"].includes(kind)) return nothing;
-  const texts = parts
-    .sort(([, a], [, b]) => b - a)
-    .map(([key, value]) => {
-      const label = translate(part_names[key] ?? {}) || labelOf(key);
-      return `${label.toLowerCase()}\u00a0${formatNumber(value)}`;
-    });
-  return html`<p class="split-up"><b>${translate(name)}:</b> ${texts.join(" · ")}</p>`;
+export function renderCategoriesSentence(goal) {
+  // `counts` names what the goal counts. With a dot, as in "conversations.door", that is a single category.
+  const isSingleCategory = goal.counts.includes(".");
+  if (!isSum(goal) || isSingleCategory) return nothing;
+  // Among conversations, "in_person" is a subtotal of other categories, such as "door" and "workplace".
+  const categories = Object.entries(goal.split).filter(([category]) => category !== "in_person");
+  if (!categories.length) return nothing;
+  const largestFirst = categories.sort(([, a], [, b]) => b - a);
+  const texts = largestFirst.map(([category, count]) => {
+    const name = translate(goal.part_names[category] ?? {}) || builtInName(category);
+    return `${name.toLowerCase()}\u00a0${formatNumber(count)}`;
+  });
+  return html`<p class="split-up"><b>${translate(goal.name)}:</b> ${texts.join(" · ")}</p>`;
 }

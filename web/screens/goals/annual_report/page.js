@@ -1,6 +1,13 @@
-/** The annual report, for reading and for print. */
+/**
+ * The screen `/annual-report`, where an officer reads and prints a unit's results for its annual meeting.
+ *
+ * A report covers a period: one year, such as `?year=2026`, or several, such as `?from=2024&year=2026`.
+ *
+ * An activity or a course session is unreported if it is over, but nobody has recorded its outcome. It is then missing
+ * from the report's numbers, so the screen warns about it.
+ */
 
-/** @import { Content, Context, Screen } from "../../../types.js" */
+/** @import { Context, Screen } from "../../../types.js" */
 import { get, getAll, put } from "../../../api/client.js";
 import { isMeasured, renderNotMeasured } from "../../../features/goals/goal_card.js";
 import { loadYearMenu } from "../../../features/years.js";
@@ -12,90 +19,143 @@ import { createResource, renderResource } from "../../../ui/resource.js";
 import { buildUrl, currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { renderReportDocument } from "./document.js";
-import { renderPeriodMenu, yearsOf } from "./period.js";
+import { formatYears, renderPeriodMenu } from "./period.js";
+
+/** @typedef {Metrics["AnnualReport"]} AnnualReport */
+/**
+ * The first and the last year that a report covers.
+ * @typedef {{first_year: number, year: number}} Period
+ */
+
+/** The years that the API accepts. */
+const MIN_YEAR = 2000;
+const MAX_YEAR = 2100;
 
 /**
- * Opens the print dialog. A chair who prints their own unit's report for last year has done that yearly step.
- * @param {Metrics["AnnualReport"]} report
+ * Opens the print dialog. At the start of each year, a unit's chair has a checklist, and one of its steps is to print
+ * last year's report. If that is what the user does, this ticks off the step.
+ * @param {AnnualReport} report
  * @param {Context} context
  */
 async function printReport({ unit, year }, { session }) {
   print();
   const isOwnReportOfLastYear = year === thisYear() - 1 && unit === session.unit.code;
-  if (!isOwnReportOfLastYear || !session.scopes.includes("membership:appoint")) return;
+  const isChair = session.scopes.includes("membership:appoint"); // The permission to appoint officers.
+  if (!isOwnReportOfLastYear || !isChair) return;
   await runMutation(async () => {
-    // Marking the step as skipped is what takes it off the checklist.
+    // The mail service keeps the checklist, because it is part of the officers' weekly e-mail. A user can only mark a
+    // step as skipped. The service cannot see printing by itself, so for this step, it shows skipped as done.
     await put("/mail/week/steps", { body: { unit, step: "print_report", is_skipped: true } });
   });
 }
 
 /**
- * Reads in which years a unit and those below it have unreported activities and course sessions.
+ * A course session belongs to the year of its last day, because that is when its participants complete the course.
+ * @param {{starts_on: string | null, ends_at: string | null}} session
+ */
+function yearOfSession({ starts_on, ends_at }) {
+  const lastDay = ends_at ? dayOf(ends_at) : (starts_on ?? "");
+  return Number(lastDay.slice(0, 4));
+}
+
+/**
+ * Returns what is unreported in a unit and below it: the activities as a count for each year, and each session's year.
  * @param {string} unit
  */
 async function fetchUnreported(unit) {
-  const [years, sessions] = await Promise.all([
+  const [activityCounts, sessions] = await Promise.all([
     get("/campaign/activities/counts", { query: { unit } }),
     getAll("/training/sessions", { query: { unit, stage: "unreported" } }),
   ]);
-  // A completion counts on the session's last day.
-  const lastDays = sessions.map(({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) : (starts_on ?? "")));
-  return { activityYears: years.items, sessionYears: lastDays.map((day) => Number(day.slice(0, 4))) };
+  return { activityCountsByYear: activityCounts.items, sessionYears: sessions.map(yearOfSession) };
 }
 
-/** @type {(report: Metrics["AnnualReport"], unreported: Awaited<ReturnType<typeof fetchUnreported>>) => Content} */
-function renderUnreportedNote({ unit, first_year, year }, { activityYears, sessionYears }) {
-  const isCovered = (/** @type {number} */ calendarYear) => calendarYear >= first_year && calendarYear <= year;
-  const activities = activityYears.reduce(
-    (sum, yearCounts) => sum + (isCovered(yearCounts.year) ? yearCounts.unreported : 0),
-    0,
-  );
-  const sessions = sessionYears.filter(isCovered).length;
-  if (!activities && !sessions) return nothing;
-  const activityList = buildUrl("/activities", { unit, list: "unreported", year: first_year === year ? year : null });
-  const sessionList = buildUrl("/courses/sessions", { unit });
+/**
+ * @param {AnnualReport} report
+ * @param {Awaited<ReturnType<typeof fetchUnreported>>} unreported
+ */
+function renderUnreportedWarning({ unit, first_year, year }, { activityCountsByYear, sessionYears }) {
+  /** @param {number} someYear */
+  const isInPeriod = (someYear) => someYear >= first_year && someYear <= year;
+  const countsInPeriod = activityCountsByYear.filter((counts) => isInPeriod(counts.year));
+  const activityCount = countsInPeriod.reduce((sum, counts) => sum + counts.unreported, 0);
+  const sessionCount = sessionYears.filter(isInPeriod).length;
+  if (!activityCount && !sessionCount) return nothing;
+
+  const isSingleYear = first_year === year;
+  const activitiesUrl = buildUrl("/activities", { unit, list: "unreported", year: isSingleYear ? year : null });
+  const sessionsUrl = buildUrl("/courses/sessions", { unit });
   return html`<p class="ds-alert" data-color="warning">
-    ${activities ? html`<a href=${activityList}>${t("annual_report.unreported_activities", { count: activities })}</a>` : nothing}
-    ${sessions ? html`<a href=${sessionList}>${t("annual_report.unreported_sessions", { count: sessions })}</a>` : nothing}
+    ${activityCount ? html`<a href=${activitiesUrl}>${t("annual_report.unreported_activities", { count: activityCount })}</a>` : nothing}
+    ${sessionCount ? html`<a href=${sessionsUrl}>${t("annual_report.unreported_sessions", { count: sessionCount })}</a>` : nothing}
     ${t("annual_report.unreported")}</p>`;
+}
+
+/**
+ * Returns the period in the URL, or null if its year is invalid. `year` defaults to this year, and a `from` that is not
+ * an earlier year is ignored.
+ * @param {URLSearchParams} query
+ * @returns {Period | null}
+ */
+function parsePeriod(query) {
+  const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
+  const isValidYear = year >= MIN_YEAR && year <= MAX_YEAR;
+  if (!isValidYear) return null;
+  const from = Number(query.get("from"));
+  const isEarlierYear = Number.isInteger(from) && from >= MIN_YEAR && from < year;
+  return { year, first_year: isEarlierYear ? from : year };
+}
+
+/**
+ * The browser suggests the tab's title as the name of the PDF, so it names the period and the unit.
+ * @param {AnnualReport | undefined} report
+ */
+function tabTitleOf(report) {
+  if (!report) return t("annual_report.title");
+  return `${t("annual_report.heading", { year: formatYears(report) })}, ${report.name}`;
 }
 
 /** @type {Screen} */
 export default function reportScreen(context) {
   const { unit, query } = context;
-  const askedYear = Number.parseInt(query.get("year") || String(thisYear()), 10);
-  if (!(askedYear >= 2000 && askedYear <= 2100)) return () => messagePage(t("goals.no_year"));
+  const urlPeriod = parsePeriod(query);
+  if (!urlPeriod) return () => messagePage(t("goals.no_year"));
+  // A side organisation, such as the youth league, is not measured: it has no goals, and so no report.
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, renderNotMeasured());
+
   const back = { label: t("goals.all"), href: buildUrl("/goals", { year: query.get("year") }) };
-  const yearMenu = loadYearMenu();
-  const from = Number(query.get("from"));
-  const spansYears = Number.isInteger(from) && from >= 2000 && from < askedYear;
-  const since = spansYears ? from : askedYear;
-  const hasChosenPeriod = Boolean(query.get("year")) || spansYears;
-  // Without a period, the service chooses the year. In January, it prefers the year that has ended.
-  const period = hasChosenPeriod ? { year: askedYear, first_year: since } : {};
-  const loaded = createResource(() => get("/metrics/annual-report", { query: { unit: unit.code, ...period } }));
-  const unreported = createResource(() => fetchUnreported(unit.code));
-  /** @param {Metrics["AnnualReport"]} report */
-  const renderContent = (report) => {
-    const note = renderResource(unreported, (value) => renderUnreportedNote(report, value));
-    return renderReportDocument(report, note);
-  };
+  const renderYearMenu = loadYearMenu();
+  // If the user has chosen no period, the server picks the year. In January, it prefers the year that has ended.
+  const hasUserChosen = Boolean(query.get("year")) || urlPeriod.first_year < urlPeriod.year;
+  const reportQuery = hasUserChosen ? { unit: unit.code, ...urlPeriod } : { unit: unit.code };
+  const reportResource = createResource(() => get("/metrics/annual-report", { query: reportQuery }));
+  const unreportedResource = createResource(() => fetchUnreported(unit.code));
+
+  /** @param {AnnualReport} report */
+  function renderReport(report) {
+    const warning = renderResource(unreportedResource, (unreported) => renderUnreportedWarning(report, unreported));
+    return renderReportDocument(report, warning);
+  }
+
+  /** @param {Period} period */
+  function renderMenus({ first_year, year }) {
+    const lastYearMenu = renderYearMenu(year, (chosen) => location.assign(currentUrlWith({ year: chosen })));
+    const earliestYearWithData = renderYearMenu.first();
+    const firstYearMenu = renderPeriodMenu(earliestYearWithData, first_year, year);
+    return html`<div class="buttons">${lastYearMenu}${firstYearMenu}</div>`;
+  }
+
   return () => {
-    const report = loaded.value;
-    const { year, first_year } = report ?? { year: askedYear, first_year: since };
-    // The browser suggests the tab's title as the name of the PDF.
-    const tabTitle = report
-      ? `${t("annual_report.heading", { year: yearsOf(report) })}, ${report.name}`
-      : t("annual_report.title");
-    const actions = report?.has_data
+    const report = reportResource.value;
+    const printButton = report?.has_data
       ? button(t("annual_report.print"), () => printReport(report, context), { variant: "primary" })
       : nothing;
-    const years = yearMenu(year, (chosen) => location.assign(currentUrlWith({ year: chosen })));
+    // The menus show the report's own period once it has loaded, since the server may have picked the year.
+    const periodOnScreen = report ?? urlPeriod;
     return page(
-      { title: t("annual_report.title"), tabTitle, back, actions },
-      html`<div class="buttons">${years}${renderPeriodMenu(yearMenu.first(), first_year, year)}</div>
-        ${renderResource(loaded, renderContent)}`,
+      { title: t("annual_report.title"), tabTitle: tabTitleOf(report), back, actions: printButton },
+      html`${renderMenus(periodOnScreen)}
+        ${renderResource(reportResource, renderReport)}`,
     );
   };
 }

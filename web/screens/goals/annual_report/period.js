@@ -1,88 +1,117 @@
-/** A report that covers several years. */
+/**
+ * An annual report can cover a period of several years, from `first_year` to `year`. This module has the menu that
+ * chooses the period, and the section "Year by year", which compares the years.
+ *
+ * A `Goal` here is one goal's result in one year. The same goal has the same `key` in every year.
+ */
 
-import { formatValue, renderLapseNote } from "../../../features/goals/goal_card.js";
+/** @import { Goal, AnnualReport } from "./tables.js" */
+import { formatValue, isSum, renderLapseNote } from "../../../features/goals/goal_card.js";
 import { translate } from "../../../texts/language.js";
 import { html, keyed, nothing } from "../../../ui/html.js";
-/** @import { Goal, AnnualReport } from "./tables.js" */
 import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { renderGoalOutcome, renderResult } from "./goal_table.js";
+import { renderGoalStatus, renderResult } from "./goal_table.js";
 import { hasResult, isBrief, renderSection, renderTable } from "./tables.js";
 
 /** More do not fit on A4. */
 const YEARS_PER_TABLE = 5;
-
-/** @param {{first_year: number, year: number}} report */
-export const yearsOf = ({ first_year, year }) => (first_year < year ? `${first_year}–${year}` : String(year));
+const TABLE_CLASS = "period";
 
 /**
- * Chooses the first year of a report that ends with `year`.
- * @param {number} earliest
- * @param {number} chosen
- * @param {number} year
+ * Returns "2024–2026", or "2026" for a single year.
+ * @param {{first_year: number, year: number}} period
  */
-export function renderPeriodMenu(earliest, chosen, year) {
-  const first = Math.min(earliest, chosen);
-  if (first >= year) return nothing;
-  const label = (/** @type {number} */ first_year) => {
-    const years = yearsOf({ first_year, year });
-    if (first_year === year) return t("annual_report.only_year", { year: years });
-    return first_year === earliest ? t("annual_report.whole_period", { years }) : years;
-  };
-  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
-    location.assign(currentUrlWith({ year, from: event.target.value }));
-  const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((listedYear) =>
-    keyed(
-      listedYear,
-      html`<option value=${listedYear} ?selected=${listedYear === chosen}>${label(listedYear)}</option>`,
-    ),
-  );
-  return html`<select class="ds-input year" aria-label=${t("annual_report.period")} autocomplete="off" @change=${choose}>${options}</select>`;
+export const formatYears = ({ first_year, year }) => (first_year < year ? `${first_year}–${year}` : String(year));
+
+/**
+ * Renders the menu that chooses the period's first year, or nothing if there is no earlier year to choose.
+ * @param {number} earliestWithData
+ * @param {number} chosenFirstYear
+ * @param {number} lastYear
+ */
+export function renderPeriodMenu(earliestWithData, chosenFirstYear, lastYear) {
+  const earliestListed = Math.min(earliestWithData, chosenFirstYear);
+  if (earliestListed >= lastYear) return nothing;
+
+  /** @param {number} firstYear */
+  function optionLabel(firstYear) {
+    const period = formatYears({ first_year: firstYear, year: lastYear });
+    if (firstYear === lastYear) return t("annual_report.only_year", { year: period });
+    if (firstYear === earliestWithData) return t("annual_report.whole_period", { years: period });
+    return period;
+  }
+
+  /** @param {Event & {target: HTMLSelectElement}} event */
+  const openPeriod = (event) => location.assign(currentUrlWith({ year: lastYear, from: event.target.value }));
+
+  const options = [];
+  for (let year = lastYear; year >= earliestListed; year--) {
+    const option = html`<option value=${year} ?selected=${year === chosenFirstYear}>${optionLabel(year)}</option>`;
+    options.push(keyed(year, option));
+  }
+  return html`<select class="ds-input year" aria-label=${t("annual_report.period")} autocomplete="off" @change=${openPeriod}>${options}</select>`;
 }
 
-/** @param {Goal | undefined} goal */
-const renderResultOfYear = (goal) =>
-  goal ? html`${renderResult(goal)}${renderLapseNote(goal)}<div>${renderGoalOutcome(goal)}</div>` : "";
-
-/**
- * Only what is counted anew each year has a sum.
- * @param {Goal[]} years
- */
-function renderSum(years) {
-  const reported = years.filter(({ kind, value }) => ["flow", "ceiling"].includes(kind) && value !== null);
-  const sum = reported.reduce((total, { value }) => total + (value ?? 0), 0);
-  return reported[0] ? html`<b>${formatValue(reported[0], sum)}</b>` : "";
+/** @param {Goal | undefined} goal Undefined if the report lacks the goal in that year. */
+function renderYearCell(goal) {
+  if (!goal) return "";
+  const unpaidMembershipsNote = renderLapseNote(goal);
+  return html`${renderResult(goal)}${unpaidMembershipsNote}<div>${renderGoalStatus(goal)}</div>`;
 }
 
 /**
- * Each goal in each year, and the heading for the last year's details.
+ * Adds up a goal over the years. That only makes sense if each year's value is itself a sum, as for members recruited.
+ * The cell is empty for other goals, such as the number of members or a percentage.
+ * @param {Goal[]} history One goal in each of its years.
+ */
+function renderSumCell(history) {
+  const yearlySums = history.filter((goal) => isSum(goal) && goal.value !== null);
+  const [firstGoal] = yearlySums;
+  if (!firstGoal) return "";
+  const sum = yearlySums.reduce((total, { value }) => total + (value ?? 0), 0);
+  return html`<b>${formatValue(firstGoal, sum)}</b>`;
+}
+
+/**
+ * Renders a table with a row for each goal and a column for each of `years`.
+ * @param {Goal[][]} histories
+ * @param {number[]} years
+ * @param {{hasSum: boolean}} options Whether to add a column with the sum for the whole period.
+ */
+function renderYearsTable(histories, years, { hasSum }) {
+  const headings = [t("goals.target"), ...years.map(String)];
+  if (hasSum) headings.push(t("annual_report.sum"));
+  const rows = histories.map((history) => {
+    const name = translate(history[0]?.name ?? {});
+    const cells = years.map((year) => renderYearCell(history.find((goal) => goal.year === year)));
+    if (hasSum) cells.push(renderSumCell(history));
+    return [name, ...cells];
+  });
+  return renderTable(headings, rows, TABLE_CLASS);
+}
+
+/**
+ * Renders the section "Year by year", if the report covers several years. The rest of the report is about its last year
+ * only, so the section is followed by a heading that says so: "2026 in detail".
  * @param {AnnualReport} report
  */
-export function renderWholePeriod(report) {
-  const { first_year, year, earlier_goals, goals } = report;
-  if (first_year === year) return nothing;
-  const all = [...goals, ...earlier_goals];
-  const years = [...new Set(all.map((goal) => goal.year))].sort((a, b) => a - b);
-  const rows = [...new Set(all.map(({ key }) => key))]
-    .map((key) => all.filter((goal) => goal.key === key))
-    .filter((row) => !isBrief(report) || row.some(hasResult));
+export function renderYearByYear(report) {
+  if (report.first_year === report.year) return nothing;
+  const goalsOfAllYears = [...report.goals, ...report.earlier_goals];
+  const years = [...new Set(goalsOfAllYears.map((goal) => goal.year))].sort((a, b) => a - b);
+  const goalKeys = [...new Set(goalsOfAllYears.map((goal) => goal.key))];
+  const allHistories = goalKeys.map((key) => goalsOfAllYears.filter((goal) => goal.key === key));
+  // A report that covers at most one branch is brief, and leaves out a goal that has no result in any year.
+  const histories = isBrief(report) ? allHistories.filter((history) => history.some(hasResult)) : allHistories;
+
   const tables = [];
-  while (years.length) {
-    const shown = years.splice(0, YEARS_PER_TABLE);
-    const hasSum = !years.length;
-    const cells = rows.map((row) => [
-      translate(row[0]?.name ?? {}),
-      ...shown.map((shownYear) => renderResultOfYear(row.find((goal) => goal.year === shownYear))),
-      ...(hasSum ? [renderSum(row)] : []),
-    ]);
-    tables.push(
-      renderTable(
-        [t("goals.target"), ...shown.map(String), ...(hasSum ? [t("annual_report.sum")] : [])],
-        cells,
-        "period",
-      ),
-    );
+  for (let start = 0; start < years.length; start += YEARS_PER_TABLE) {
+    const end = start + YEARS_PER_TABLE;
+    const isLastTable = end >= years.length;
+    tables.push(renderYearsTable(histories, years.slice(start, end), { hasSum: isLastTable }));
   }
-  return html`${renderSection(t("annual_report.year_by_year"), html`<p class="soft">${t("annual_report.about_period")}</p>${tables}`)}
-    <h3>${t("annual_report.last_year", { year: String(year) })}</h3>`;
+  const content = html`<p class="soft">${t("annual_report.about_period")}</p>${tables}`;
+  return html`${renderSection(t("annual_report.year_by_year"), content)}
+    <h3>${t("annual_report.last_year", { year: String(report.year) })}</h3>`;
 }

@@ -2,7 +2,7 @@
 
 import { formatValue, goalName, isShare } from "../../../features/goals/goal_card.js";
 /** @import { Target } from "./changes.js" */
-/** @import { View } from "../../../features/goals/target_links.js" */
+/** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
 import { ValidationError } from "../../../ui/errors.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -17,8 +17,8 @@ function sourceOf({ baseline_source: source }) {
   return source === "first_wave" ? t("targets.first_wave") : source;
 }
 
-/** @type {(view: View, goal: Target) => unknown} */
-function editBaseline(view, goal) {
+/** @type {(unitAndYear: UnitAndYear, goal: Target) => unknown} */
+function editBaseline(unitAndYear, goal) {
   const { value: before = null, source = null } = ownBaseline(goal) ?? {};
   const label = isShare(goal) ? t("targets.in_per_cent", { label: t("targets.baseline") }) : t("targets.baseline");
   const hint = t(goal.kind === "ceiling" ? "targets.baseline_ceiling" : "targets.baseline_about");
@@ -38,17 +38,17 @@ function editBaseline(view, goal) {
       const value = fromField(values, "baseline", goal, before);
       const source = values.text("source");
       if (value !== null && !source) throw new ValidationError({ source: t("targets.source_missing") });
-      return saveGoals(view, [[goal, { baseline: value === null ? null : { value, source } }]]);
+      return saveGoals(unitAndYear, [[goal, { baseline: value === null ? null : { value, source } }]]);
     },
   });
 }
 
 /**
  * Returns the function that renders the baselines.
- * @param {View} view
+ * @param {UnitAndYear} unitAndYear
  * @param {boolean} canEdit
  */
-export function createBaselineCard(view, canEdit) {
+export function createBaselineCard(unitAndYear, canEdit) {
   /** @type {import("../../../ui/table.js").Column<Target>[]} */
   const columns = [
     { label: t("targets.goal"), cell: (goal) => goalName(goal.key) },
@@ -60,7 +60,8 @@ export function createBaselineCard(view, canEdit) {
   ];
   if (canEdit)
     columns.push({
-      cell: (goal) => button(t("targets.edit"), () => editBaseline(view, goal), { ariaContext: goalName(goal.key) }),
+      cell: (goal) =>
+        button(t("targets.edit"), () => editBaseline(unitAndYear, goal), { ariaContext: goalName(goal.key) }),
     });
   const table = new Table({ label: t("targets.baselines"), key: (goal) => goal.key, empty: nothing, columns });
   return (/** @type {Metrics["TargetsResponse"]} */ { items }) => {

@@ -1,8 +1,20 @@
-/** Divides one target among the units below: a preview, changes by hand, and the remainder. */
+/**
+ * The card in which an officer divides a unit's target for one goal among its children, which are the units one level
+ * down. Each child's share is its part, all the parts are the breakdown, and what they leave of the target is the
+ * remainder. The officer types parts by hand, or lets the server propose them on a basis, such as by members.
+ *
+ * A child's row has three targets:
+ *
+ *     `local_target`   what the child has chosen to aim for by itself. It is only shown, and is not a part.
+ *     `target`         the child's part in the `stored` breakdown, which is the one on the server
+ *     the field        the child's part in the `draft`, which is not saved yet
+ *
+ * A target applies until it is changed. If it was set for an earlier year, that year is its `carried_from`.
+ */
 
 /** @import { Content } from "../../../types.js" */
-/** @import { Basis, Breakdown, Part } from "./draft.js" */
-/** @import { View } from "../../../features/goals/target_links.js" */
+/** @import { Basis, Breakdown, Child } from "./draft.js" */
+/** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
 import { get } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
 import { renderCarriedNote } from "../../../features/goals/goal_card.js";
@@ -16,93 +28,122 @@ import { rerender } from "../../../ui/render.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { Table } from "../../../ui/table.js";
 import { t } from "../texts/index.js";
-import { ADDRESS, Draft } from "./draft.js";
+import { BREAKDOWN_ENDPOINT, Draft } from "./draft.js";
 
 const BASES = /** @type {const} */ (["members", "population", "even"]);
 
 /** @param {number | null} value */
-const count = (value) => (value === null ? "" : formatNumber(value));
+const formatOrBlank = (value) => (value === null ? "" : formatNumber(value));
+
+/** @param {Child} child */
+const hasStoredPart = (child) => child.target !== null;
+
+/** @param {Child} child */
+const hasClosedDown = (child) => !child.open;
 
 /**
- * A target, with a note if it was carried over from an earlier year.
- * @type {(target: number | null, year: number | null) => Content}
+ * @param {number | null} target
+ * @param {number | null} carriedFrom
+ * @returns {Content}
  */
-const renderMarked = (target, year) => (year ? html`${count(target)}${renderCarriedNote(year)}` : count(target));
+function renderTarget(target, carriedFrom) {
+  if (!carriedFrom) return formatOrBlank(target);
+  return html`${formatOrBlank(target)}${renderCarriedNote(carriedFrom)}`;
+}
 
 /**
  * @param {Draft} draft
- * @param {Part} row
+ * @param {Child} child
  */
-function renderTargetField(draft, row) {
-  const type = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
-    draft.typed.set(row.unit, event.target.value);
+function renderPartField(draft, child) {
+  /** @param {Event & {target: HTMLInputElement}} event */
+  function onInput(event) {
+    draft.typed.set(child.unit, event.target.value);
     rerender();
-  };
-  const isInvalid = Number.isNaN(draft.targetOf(row));
-  const note = isInvalid ? t("targets.whole_number") : draft.typed.has(row.unit) && t("targets.by_hand");
+  }
+  const isInvalid = Number.isNaN(draft.targetOf(child));
+  let note = "";
+  if (isInvalid) note = t("targets.whole_number");
+  else if (draft.typed.has(child.unit)) note = t("targets.by_hand");
   return html`<input class="ds-input part" inputmode="numeric" autocomplete="off" aria-invalid=${isInvalid}
-      aria-label="${t("targets.target")}: ${row.name}" .value=${draft.textOf(row)} @input=${type}>
+      aria-label="${t("targets.target")}: ${child.name}" .value=${draft.textOf(child)} @input=${onInput}>
     ${note ? html`<small class="detail">${note}</small>` : nothing}`;
 }
 
 /**
- * @param {View} view
- * @param {Draft} draft
- * @returns {Table<Part>}
+ * @param {number} year
+ * @param {Child} child
  */
-const partTable = (view, draft) =>
+function renderChildLink(year, child) {
+  const closedTag = hasClosedDown(child) ? tag(t("targets.closed")) : nothing;
+  return html`<a href=${targetsUrl({ unit: child.unit, year })}>${child.name}</a> ${closedTag}`;
+}
+
+/**
+ * @param {number} year
+ * @param {Draft} draft
+ * @returns {Table<Child>}
+ */
+const createChildTable = (year, draft) =>
   new Table({
     label: t("targets.breakdown"),
-    key: (row) => row.unit,
+    key: (child) => child.unit,
     empty: nothing,
     columns: [
-      {
-        label: t("units.unit"),
-        cell: ({ unit, name, open }) =>
-          html`<a href=${targetsUrl({ ...view, unit })}>${name}</a> ${open ? nothing : tag(t("targets.closed"))}`,
-      },
-      { label: t("units.members"), cell: (row) => count(row.members), isNumber: true },
-      { label: t("targets.population"), cell: (row) => count(row.population), isNumber: true },
+      { label: t("units.unit"), cell: (child) => renderChildLink(year, child) },
+      { label: t("units.members"), cell: (child) => formatOrBlank(child.members), isNumber: true },
+      { label: t("targets.population"), cell: (child) => formatOrBlank(child.population), isNumber: true },
       {
         label: t("goals.local_target"),
-        cell: (row) => renderMarked(row.local_target, row.local_carried_from),
+        cell: (child) => renderTarget(child.local_target, child.local_carried_from),
         isNumber: true,
       },
-      { label: t("targets.stored"), cell: (row) => renderMarked(row.target, row.carried_from), isNumber: true },
-      { label: t("targets.target"), cell: (row) => renderTargetField(draft, row), isNumber: true },
+      { label: t("targets.stored"), cell: (child) => renderTarget(child.target, child.carried_from), isNumber: true },
+      { label: t("targets.target"), cell: (child) => renderPartField(draft, child), isNumber: true },
     ],
   });
 
 /**
- * Says what the draft is, and what in it may mislead.
+ * Before the officer has changed anything, says how to begin, or that the stored parts do not add up to the target.
+ * @param {Breakdown} stored
+ */
+function describeStoredBreakdown({ children, remainder }) {
+  const partsDoNotAddUp = children.some(hasStoredPart) && Boolean(remainder);
+  return t(partsDoNotAddUp ? "targets.uneven" : "targets.choose");
+}
+
+/**
+ * Says that the draft is not saved, and warns of what saving it will do.
  * @param {Draft} draft
  * @param {Breakdown} stored
  */
-function renderExplanation(draft, { children, remainder }) {
-  if (!draft.isChanged) {
-    const isUneven = remainder && children.some((row) => row.target !== null);
-    return t(isUneven ? "targets.uneven" : "targets.choose");
-  }
-  const zeros = children.filter((row) => draft.targetOf(row) === 0).length;
-  const isRedone = children.some((row) => row.target !== null);
-  return html`${draft.basis ? t(`targets.preview.${draft.basis}`) : nothing} ${t("targets.unsaved")}
-    ${isRedone ? t("targets.redone") : nothing}
-    ${zeros ? html`<b>${t("targets.zeros", { count: zeros })}</b>` : nothing}`;
+function renderDraftNotes(draft, { children }) {
+  const basisNote = draft.basis ? t(`targets.preview.${draft.basis}`) : nothing;
+  // A child that has divided its stored part among its own children must divide it again once the part has changed.
+  const divideAgainNote = children.some(hasStoredPart) ? t("targets.redone") : nothing;
+  const zeroCount = children.filter((child) => draft.targetOf(child) === 0).length;
+  const zeroWarning = zeroCount ? html`<b>${t("targets.zeros", { count: zeroCount })}</b>` : nothing;
+  return html`${basisNote} ${t("targets.unsaved")}
+    ${divideAgainNote}
+    ${zeroWarning}`;
 }
 
 /**
- * Says how many of a branch's members belong to none of its associations.
+ * Warns if some of the unit's members belong to none of its children, since a proposal keeps no share for them. That
+ * happens in a branch, which has members of its own besides those in the associations below it.
  * @param {Breakdown} stored
- * @param {number} members
+ * @param {number} members All members of the unit, including those of its children.
  */
-function renderDirectMembers({ children }, members) {
-  const direct = children.reduce((rest, row) => rest - row.members, members);
-  if (direct <= 0) return nothing;
-  return html`<p class="ds-alert" data-color="info">${t("targets.direct_members", { count: direct, members })}</p>`;
+function renderDirectMembersNote({ children }, members) {
+  const membersOfChildren = children.reduce((sum, child) => sum + child.members, 0);
+  const directMembers = members - membersOfChildren;
+  if (directMembers <= 0) return nothing;
+  const text = t("targets.direct_members", { count: directMembers, members });
+  return html`<p class="ds-alert" data-color="info">${text}</p>`;
 }
 
 /**
- * Says whether the parts add up to the target.
+ * Returns "Fully divided", "40 left to divide" or "40 too many".
  * @param {number} remainder
  */
 export function describeRemainder(remainder) {
@@ -111,85 +152,109 @@ export function describeRemainder(remainder) {
 }
 
 /** @param {number} remainder */
-const renderRemainderTag = (remainder) =>
-  tag(describeRemainder(remainder), remainder ? (remainder > 0 ? "warning" : "danger") : "success");
+function renderRemainderTag(remainder) {
+  const text = describeRemainder(remainder);
+  if (!remainder) return tag(text, "success");
+  return tag(text, remainder > 0 ? "warning" : "danger");
+}
 
 /**
- * A breakdown by members misleads while some of them are missing.
- * @param {Metrics["RegisterResponse"]} register
+ * Warns if the member register seems incomplete, because dividing by members would then mislead.
+ * @param {Metrics["RegisterResponse"]} register Its numbers cover the unit and the units below it.
  */
-function renderRegisterWarning({ members, branches, branches_without_members: count }) {
-  if (members && !count) return nothing;
-  const text = members ? t("targets.incomplete", { count, branches }) : t("targets.no_members");
+function renderRegisterWarning({ members, branches, branches_without_members: emptyBranches }) {
+  if (members && !emptyBranches) return nothing;
+  const text = members ? t("targets.incomplete", { count: emptyBranches, branches }) : t("targets.no_members");
   return html`<p class="ds-alert" data-color="warning">${text}</p>`;
 }
 
-class Editor {
+/**
+ * Says why the server refused to make a proposal. Its errors are keyed by the request's fields.
+ * @param {unknown} error
+ * @param {Basis} basis
+ */
+function describeRefusal(error, basis) {
+  const { by: lacksNumbersForBasis, fixed: typedPartsExceedTarget } = error instanceof ApiError ? error.errors : {};
+  if (lacksNumbersForBasis) return t(basis === "members" ? "targets.import_first" : "targets.no_population");
+  if (typedPartsExceedTarget) return t("targets.exceeds");
+  return describeError(error);
+}
+
+class BreakdownEditor {
   /**
-   * Why the last preview or save was refused.
+   * Why the last proposal or save was refused.
    * @type {Content}
    */
   #problem = null;
 
   /**
-   * @param {View} view
-   * @param {string} key
+   * @param {UnitAndYear} unitAndYear
+   * @param {string} goalKey
    */
-  constructor(view, key) {
-    this.draft = new Draft({ ...view, key });
-    this.table = partTable(view, this.draft);
+  constructor(unitAndYear, goalKey) {
+    this.draft = new Draft({ ...unitAndYear, key: goalKey });
+    this.table = createChildTable(unitAndYear.year, this.draft);
   }
 
-  /** @param {Content} problem */
-  #show(problem) {
+  /** @param {Content} problem Null clears it. */
+  #setProblem(problem) {
     this.#problem = problem;
     rerender();
   }
 
   /** @param {Basis} basis */
   async #propose(basis) {
-    if (!this.draft.isValid) return this.#show(t("targets.invalid"));
+    if (!this.draft.isValid) return this.#setProblem(t("targets.invalid"));
     try {
       await this.draft.propose(basis);
-      this.#show(null);
+      this.#setProblem(null);
     } catch (error) {
-      // The API refuses `by` if it lacks the numbers to divide by, and `fixed` if the parts set by hand exceed the target.
-      const { by, fixed } = error instanceof ApiError ? error.errors : {};
-      if (by) this.#show(t(basis === "members" ? "targets.import_first" : "targets.no_population"));
-      else this.#show(fixed ? t("targets.exceeds") : describeError(error));
+      this.#setProblem(describeRefusal(error, basis));
     }
+  }
+
+  #discard() {
+    this.draft.discard();
+    this.#setProblem(null);
   }
 
   /** @param {Breakdown} stored */
   async #save(stored) {
-    if (!this.draft.isValid) return this.#show(t("targets.invalid"));
-    if (this.draft.remainder(stored) < 0) return this.#show(t("targets.exceeds"));
-    this.#show(null);
-    await runMutation(async () => ({ successMessage: t("targets.broken_down"), undo: await this.draft.save(stored) }));
+    if (!this.draft.isValid) return this.#setProblem(t("targets.invalid"));
+    if (this.draft.remainder(stored) < 0) return this.#setProblem(t("targets.exceeds"));
+    this.#setProblem(null);
+    await runMutation(async () => {
+      const undo = await this.draft.save(stored);
+      return { successMessage: t("targets.broken_down"), undo };
+    });
   }
 
   /**
-   * The sum and the buttons, which stay in sight above a long list.
+   * Renders the target, the remainder and the buttons, which stay in sight above a long table.
    * @param {Breakdown} stored
    */
-  #renderBar(stored) {
+  #renderToolbar(stored) {
     const { draft } = this;
     const { basis } = draft;
     const remainder = draft.remainder(stored);
-    const discard = () => {
-      draft.discard();
-      this.#show(null);
-    };
-    const total = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
+    const targetText = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
     // Parts that were set for an earlier year can be saved unchanged, which confirms them for this year.
-    const canSave = draft.isChanged || stored.children.some((row) => row.carried_from);
+    const canSave = draft.isChanged || stored.children.some((child) => child.carried_from);
     return html`<div class="buttons list-actions chosen" ?data-unsaved=${draft.typed.size > 0}>
-      <p role="status"><b>${total}</b> ${renderRemainderTag(remainder)}${renderCarriedNote(stored.carried_from)}</p>
+      <p role="status"><b>${targetText}</b> ${renderRemainderTag(remainder)}${renderCarriedNote(stored.carried_from)}</p>
       ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(basis)) : nothing}
-      ${draft.isChanged ? button(t("targets.discard"), discard, { variant: "tertiary" }) : nothing}
+      ${draft.isChanged ? button(t("targets.discard"), () => this.#discard(), { variant: "tertiary" }) : nothing}
       ${canSave ? button(t("action.save"), () => this.#save(stored), { variant: "primary" }) : nothing}
       ${this.#problem ? html`<p class="ds-validation-message problem" role="alert">${this.#problem}</p>` : nothing}
     </div>`;
+  }
+
+  /** @param {Breakdown} stored */
+  #renderBasisButtons({ children }) {
+    // A proposal gives nothing to a child that has closed down, so that child needs no population.
+    const arePopulationsKnown = children.every((child) => child.population || hasClosedDown(child));
+    const bases = BASES.filter((basis) => basis !== "population" || arePopulationsKnown);
+    return bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(basis)));
   }
 
   /**
@@ -199,28 +264,27 @@ class Editor {
   render(stored, members) {
     if (!stored.children.length) return emptyState(t("units.none"));
     if (stored.target === null) return emptyState(t("targets.nothing_to_divide"));
-    const hasPopulation = stored.children.every((row) => row.population || !row.open);
-    const bases = BASES.filter((basis) => basis !== "population" || hasPopulation);
-    const rows = [...stored.children].sort((a, b) => compareTexts(a.name, b.name));
+    const explanation = this.draft.isChanged ? renderDraftNotes(this.draft, stored) : describeStoredBreakdown(stored);
+    const childrenByName = [...stored.children].sort((a, b) => compareTexts(a.name, b.name));
     return html`
-      ${renderDirectMembers(stored, members)}
-      <div class="buttons">${bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(basis)))}</div>
-      <p aria-live="polite">${renderExplanation(this.draft, stored)}</p>
-      ${this.#renderBar(stored)}${this.table.render(rows)}`;
+      ${renderDirectMembersNote(stored, members)}
+      <div class="buttons">${this.#renderBasisButtons(stored)}</div>
+      <p aria-live="polite">${explanation}</p>
+      ${this.#renderToolbar(stored)}${this.table.render(childrenByName)}`;
   }
 }
 
 /**
- * Loads a target's parts, and returns the function that renders them.
- * @param {View} view
- * @param {string} key
+ * Starts to load the stored breakdown, and returns the function that renders the card.
+ * @param {UnitAndYear} unitAndYear
+ * @param {string} goalKey
+ * @returns {(targets: Metrics["TargetsResponse"]) => Content}
  */
-export function createBreakdownCard(view, key) {
-  const editor = new Editor(view, key);
-  const stored = createResource(() => get(ADDRESS, { path: editor.draft.path }));
-  return (/** @type {Metrics["TargetsResponse"]} */ { register }) =>
-    card(
-      {},
-      html`${renderRegisterWarning(register)}${renderResource(stored, (shown) => editor.render(shown, register.members))}`,
-    );
+export function createBreakdownCard(unitAndYear, goalKey) {
+  const editor = new BreakdownEditor(unitAndYear, goalKey);
+  const breakdown = createResource(() => get(BREAKDOWN_ENDPOINT, { path: editor.draft.path }));
+  return ({ register }) => {
+    const content = renderResource(breakdown, (stored) => editor.render(stored, register.members));
+    return card({}, html`${renderRegisterWarning(register)}${content}`);
+  };
 }

@@ -1,7 +1,7 @@
 /** Turns what is entered for targets and baselines into one request, and its undo. */
 
 /** @import { Values } from "../../../ui/fields.js" */
-/** @import { View } from "../../../features/goals/target_links.js" */
+/** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
 import { patch } from "../../../api/client.js";
 import { isShare } from "../../../features/goals/goal_card.js";
 import { diffValues } from "../../../ui/form.js";
@@ -19,7 +19,7 @@ export const maxOf = (goal) => (isShare(goal) ? 100 : MAX_TARGET);
  * The target that somebody has set, and not a default.
  * @param {Target} goal
  */
-export const assigned = (goal) => (goal.target_from === "set" || goal.carried_from ? goal.target : null);
+export const assignedTarget = (goal) => (goal.target_from === "set" || goal.carried_from ? goal.target : null);
 
 /**
  * A share is entered in whole per cent.
@@ -56,13 +56,13 @@ export function ownBaseline({ baseline: value, baseline_source: source }) {
 
 /**
  * Saves the values that differ from the stored ones in one request, so that either all are stored or none.
- * @param {View} path
+ * @param {UnitAndYear} path
  * @param {[Target, Settings][]} entered
  */
 export async function saveGoals(path, entered) {
   const edits = entered.map(([goal, settings]) => {
     /** @type {Settings} */
-    const stored = { target: assigned(goal), local_target: goal.local_target, baseline: ownBaseline(goal) };
+    const stored = { target: assignedTarget(goal), local_target: goal.local_target, baseline: ownBaseline(goal) };
     const { changes, earlier } = diffValues(stored, settings);
     // Saving a target that was carried over confirms it for this year, also if the number is the same.
     if (goal.carried_from && settings.target !== undefined) changes.target = settings.target;

@@ -1,7 +1,7 @@
 /** Who changed which target or baseline. */
 
 /** @import { Target } from "./changes.js" */
-/** @import { View } from "../../../features/goals/target_links.js" */
+/** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
 import { get } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
 import { formatValue, goalName } from "../../../features/goals/goal_card.js";
@@ -33,12 +33,12 @@ function renderDescription(change) {
 
 /**
  * Loads the changes, and returns the function that renders them. With `goal`, they include the units below.
- * @param {View} view
+ * @param {UnitAndYear} unitAndYear
  * @param {string} [goal]
  */
-export function createTargetHistoryCard(view, goal) {
+export function createTargetHistoryCard(unitAndYear, goal) {
   const only = /** @type {Metrics["GoalResponse"]["key"] | undefined} */ (goal);
-  const query = { ...view, goal: only, children: Boolean(goal), limit: 10 };
+  const query = { ...unitAndYear, goal: only, children: Boolean(goal), limit: 10 };
   const changes = createPagedResource((cursor) => get("/metrics/target-changes", { query: { ...query, cursor } }));
   /** @type {Table<Change>} */
   const table = new Table({

@@ -36,28 +36,33 @@ export default function targetsScreen(context) {
   const { unit, query } = context;
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, renderNotMeasured());
   // The targets of earlier years are settled.
-  const view = { unit: unit.code, year: Number(query.get("year")) === thisYear() + 1 ? thisYear() + 1 : thisYear() };
+  const unitAndYear = {
+    unit: unit.code,
+    year: Number(query.get("year")) === thisYear() + 1 ? thisYear() + 1 : thisYear(),
+  };
   const rights = rightsOf(context);
-  const targets = createResource(() => get("/metrics/targets", { query: view }));
+  const targets = createResource(() => get("/metrics/targets", { query: unitAndYear }));
   const goal = (rights.canEdit && query.get("goal")) || undefined;
 
   if (!goal && query.get("list") !== "baselines") {
-    const form = new TargetForm(view, rights, targets);
-    const back = { label: t("goals.all"), href: goalUrl({ ...view, year: thisYear() }) };
-    const heading = { title: t("targets.heading", { year: String(view.year) }), subtitle: unit.name, back };
+    const form = new TargetForm(unitAndYear, rights, targets);
+    const back = { label: t("goals.all"), href: goalUrl({ ...unitAndYear, year: thisYear() }) };
+    const heading = { title: t("targets.heading", { year: String(unitAndYear.year) }), subtitle: unit.name, back };
     return () =>
       page(
-        { ...heading, actions: renderYearMenu(view.year) },
+        { ...heading, actions: renderYearMenu(unitAndYear.year) },
         renderResource(targets, () => form.render()),
       );
   }
 
-  const renderContent = goal ? createBreakdownCard(view, goal) : createBaselineCard(view, rights.canAssign);
-  const renderHistory = rights.isWithinReach ? createTargetHistoryCard(view, goal) : () => nothing;
+  const renderContent = goal
+    ? createBreakdownCard(unitAndYear, goal)
+    : createBaselineCard(unitAndYear, rights.canAssign);
+  const renderHistory = rights.isWithinReach ? createTargetHistoryCard(unitAndYear, goal) : () => nothing;
   const heading = {
     title: goal ? t("targets.break_down_title", { goal: goalName(goal) }) : t("targets.background"),
-    subtitle: `${unit.name}, ${view.year}`,
-    back: { label: t("targets.title"), href: targetsUrl(view) },
+    subtitle: `${unit.name}, ${unitAndYear.year}`,
+    back: { label: t("targets.title"), href: targetsUrl(unitAndYear) },
   };
   return () =>
     page(

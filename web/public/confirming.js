@@ -1,13 +1,18 @@
 /**
- * Signing a petition and joining: the two forms that a mailed code confirms. Each step is a template:
+ * The public forms for signing a petition and for joining the party. A page has one of them, and the form counts only
+ * when the visitor has confirmed their e-mail address:
  *
- * 1. The form is sent with a random `token`, and the page shows "waiting", where the visitor enters the mailed `code`.
- *    The mail's link has the code and the `form_id`, and opens "linked" instead, on any device.
- * 2. The code is confirmed. A signer gets "signed". A joiner gets "joined", or "applied" if a registrar must approve.
+ * 1. The browser sends the form with a random `token`, which identifies that submission.
+ * 2. The server mails a `code`, and a link that has both the code and the server's own id of the submission, `form_id`.
+ * 3. The visitor types the code here, or opens the link on any device. The browser sends the code with a token.
+ *    That is the submission's token if this tab has it, and otherwise a new one, since the code is what proves the
+ *    e-mail address. A new member is then signed in with that same token.
+ * 4. The response has a `proof`. For half an hour, another form with the same e-mail address can send the proof, and
+ *    then needs no code (`is_confirmed`).
  *
- * A browser that has just confirmed the same e-mail address sends its `proof`, and needs no code. A joiner then gets
- * "mailed", since the page must not reveal who is a member already.
- * "Terms" in web/README.md explains the tokens and what is `stored`.
+ * `stored` is what the browser remembers about the visitor. `stored.confirmed` has the latest proof, with its e-mail
+ * address, form and time, and is shared by all tabs. `forms.x` sends `<form data-form="x">`, and `actions.x` handles a
+ * button. A `unit` is the code of a local branch.
  */
 
 import * as stored from "../api/visitor.js";
@@ -15,92 +20,77 @@ import {
   actions,
   callApi,
   fieldOf,
+  findBranchName,
   findForm,
   forms,
   getHashParam,
   hasErrorCode,
   isChecked,
   newId,
-  offeredBranchName,
   pageData,
-  remember,
+  rememberVisitor,
   showStep,
   textOf,
-  update,
+  updateValues,
 } from "./view.js";
 
 const MAIL_CHECK_MS = 10_000;
 
-const firstForm = findForm("sign") ?? findForm("join");
-const petitionId = firstForm?.dataset.petition;
+/** The page shows one step at a time. These are the ids of their templates. The first step has no template. */
+const STEP = {
+  first: null,
+  enterCode: "waiting",
+  /** Shows what the mailed link would confirm, and waits for a tap, because mail scanners open links too. */
+  confirmLink: "linked",
+  signed: "signed",
+  joined: "joined",
+  /** An officer must approve the application to join. */
+  awaitsApproval: "applied",
+  /** Thanks a joiner, and leaves it to a mail to tell the result. */
+  resultByMail: "mailed",
+  tooYoung: "young",
+};
+
+const mainForm = findForm("sign") ?? findForm("join");
+const petitionId = mainForm?.dataset.petition;
 const isPetition = Boolean(petitionId);
-const formName = petitionId ?? "joining";
+/** Tells this page's form from the others in the browser's storage. */
+const formKey = petitionId ?? "joining";
 const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.documentElement.lang);
 
-/** @typedef {{token: string, email?: string, requestId?: string, isOverLimit?: boolean, at: number}} Pending */
+/**
+ * A submission that awaits its code.
+ *
+ * @typedef {object} Submission
+ * @property {string} token
+ * @property {string} [email] Missing if the form was sent from another tab or device.
+ * @property {string} [requestId] A joiner's confirmation repeats this id, so that the log connects the two requests.
+ * @property {boolean} [isOverLimit] The e-mail address has had too many codes, so the visitor must use an earlier one.
+ * @property {number} at When it was sent, in milliseconds.
+ */
 
 /**
- * What was sent and awaits its code. A phone may drop the page while its owner reads mail.
- * @type {stored.Memory<Pending>}
+ * It is kept in storage, because a phone may unload the page while its owner reads the mail. It expires after a while.
+ *
+ * @type {stored.Memory<Submission>}
  */
-const pending = new stored.Memory("sessionStorage", `pending ${formName}`);
+const pending = new stored.Memory("sessionStorage", `pending ${formKey}`);
+
+// Sending the form
 
 const NO_ATTEMPT = { token: "", content: "" };
-/** A form that is sent again unchanged, as after an outage, keeps its token, so that it counts once. */
+/** The token and the JSON of the latest try, until the server has accepted it. */
 let lastAttempt = NO_ATTEMPT;
 
-/** @param {object} request */
+/**
+ * Adds the token. A form that is sent again unchanged, as after an outage, keeps its token, so that it counts once.
+ *
+ * @param {object} request
+ */
 function withToken(request) {
   const content = JSON.stringify(request);
   if (lastAttempt.content !== content) lastAttempt = { token: newId(), content };
   return { ...request, token: lastAttempt.token };
-}
-
-/** Says on the page if an outage or the quota stops the mail. */
-async function checkMail() {
-  if (!findForm("code") || !pending.read()) return;
-  const purpose = isPetition ? "signature" : "joining";
-  /** @type {Access["MailStatus"] | null} */
-  const status = await callApi(`/access/mail-status?purpose=${purpose}`).catch(() => null);
-  if (status) update({ isMailStopped: status.is_stopped });
-}
-
-/** @param {Pending} sent */
-function waitForCode(sent) {
-  lastAttempt = NO_ATTEMPT;
-  pending.write(sent);
-  showStep("waiting", { email: sent.email, isOverLimit: sent.isOverLimit, isBadLink: false, isLinkUnread: false });
-  checkMail();
-}
-
-async function thankSigner() {
-  lastAttempt = NO_ATTEMPT;
-  showStep("signed", { count: null });
-  /**
-   * The cached page's count lacks this signature.
-   * @type {Membership["PetitionResponse"] | null}
-   */
-  const petition = await callApi(`/membership/petitions/${petitionId}`).catch(() => null);
-  if (petition) update({ count: (petition.online + petition.paper).toLocaleString(language) });
-}
-
-/** @type {(step: string, unit: string, values?: object) => void} */
-function showInBranch(step, unit, values) {
-  showStep(step, {
-    place: firstForm && offeredBranchName(firstForm, unit),
-    meetPath: `${pageData.addresses.meet}/${unit}`,
-    ...values,
-  });
-}
-
-/** @type {(step: string, unit: string, values?: object) => void} */
-function thankJoiner(step, unit, values) {
-  // Forget the member's link or the conversation that brought the visitor.
-  stored.via.write(null);
-  stored.conversation.write(null);
-  // A member no longer needs the receipts of their requests to be contacted.
-  if (step !== "applied") stored.receipts.write(null);
-  showInBranch(step, unit, values);
 }
 
 /** @param {HTMLFormElement} form */
@@ -109,6 +99,7 @@ const commonFields = (form) => ({
   email: textOf(form, "email"),
   notice_version: pageData.noticeVersion,
   language,
+  // The token of the member whose personal link brought the visitor, if any.
   via: stored.via.read(),
   proof: stored.confirmed.read()?.proof ?? null,
 });
@@ -118,29 +109,29 @@ forms.sign = async (form) => {
   const request = {
     ...commonFields(form),
     petition_id: petitionId ?? "",
+    // The version of the petition's text that the visitor has read.
     revision: Number(form.dataset.revision),
     may_contact: isChecked(form, "may_contact"),
   };
   const body = withToken(request);
   const { is_confirmed } = await callApi("/membership/signatures", body);
-  remember({ name: request.name, email: request.email });
+  rememberVisitor({ name: request.name, email: request.email });
   if (is_confirmed) await thankSigner();
-  else waitForCode({ token: body.token, email: request.email, at: Date.now() });
+  else askForCode({ token: body.token, email: request.email, at: Date.now() });
 };
 
 /**
- * Also says who can help, if the contact address can be read.
- * @param {string} unit
+ * @param {HTMLFormElement} form
+ * @returns {Omit<Membership["JoiningRequest"], "token">}
  */
-async function explainMinimumAge(unit) {
-  const contact = await callApi(`/membership/units/${unit}/contact-address`).catch(() => null);
-  showInBranch("young", unit, { contact: contact?.email, mailto: `mailto:${contact?.email}` });
-}
-
-forms.join = async (form) => {
-  const optional = (/** @type {string} */ name) => textOf(form, name) || null;
-  /** @type {Omit<Membership["JoiningRequest"], "token">} */
-  const request = {
+function buildJoiningRequest(form) {
+  /** @param {string} name */
+  const optional = (name) => textOf(form, name) || null;
+  // A conversation with a volunteer at the door may have brought the visitor here.
+  const source = stored.conversation.read() ? "conversation" : "digital";
+  // The tab keeps a receipt for each earlier sign-up or request for a call. Its token links that request to the joiner.
+  const latestReceipt = stored.receipts.read()?.find(({ token }) => token);
+  return {
     ...commonFields(form),
     unit: textOf(form, "unit"),
     phone: optional("phone"),
@@ -153,114 +144,212 @@ forms.join = async (form) => {
     union: optional("union"),
     union_consent: isChecked(form, "union_consent"),
     consent: true,
-    source: stored.conversation.read() ? "conversation" : "digital",
-    // The latest token from a request to be contacted, if any.
-    interest_token: stored.receipts.read()?.find(({ token }) => token)?.token ?? null,
+    source,
+    interest_token: latestReceipt?.token ?? null,
   };
+}
+
+forms.join = async (form) => {
+  const request = buildJoiningRequest(form);
+  const { name, email, phone, unit } = request;
   const body = withToken(request);
   const requestId = newId();
   try {
     /** @type {Membership["JoiningResponse"]} */
-    const result = await callApi("/membership/joining", body, { "X-Request-Id": requestId });
-    const { name, email, phone } = request;
-    remember({ name, email, phone });
-    if (result.is_confirmed) thankJoiner("mailed", request.unit);
-    else waitForCode({ token: body.token, email, requestId, isOverLimit: result.is_over_limit, at: Date.now() });
+    const response = await callApi("/membership/joining", body, { "X-Request-Id": requestId });
+    rememberVisitor({ name, email, phone });
+    // The response is the same for members and strangers, so that it does not reveal who is a member already.
+    if (response.is_confirmed) thankJoiner(STEP.resultByMail, unit);
+    else askForCode({ token: body.token, email, requestId, isOverLimit: response.is_over_limit, at: Date.now() });
   } catch (error) {
     if (!hasErrorCode(error, "too_young")) throw error;
-    await explainMinimumAge(request.unit);
+    await showTooYoung(unit);
   }
 };
 
+// Confirming with the code or the link
+
+/** While the page waits for a code, it warns the visitor if the server cannot send such mail at present. */
+async function checkMailStatus() {
+  if (!findForm("code") || !pending.read()) return;
+  const purpose = isPetition ? "signature" : "joining";
+  /** @type {Access["MailStatus"] | null} */
+  const status = await callApi(`/access/mail-status?purpose=${purpose}`).catch(() => null);
+  if (status) updateValues({ isMailStopped: status.is_stopped });
+}
+
+/** @param {Submission} submission */
+function askForCode(submission) {
+  lastAttempt = NO_ATTEMPT;
+  pending.write(submission);
+  const { email, isOverLimit } = submission;
+  // The last two values hide any warning that `previewLink` has shown.
+  showStep(STEP.enterCode, { email, isOverLimit, isBadLink: false, isLinkUnread: false });
+  checkMailStatus();
+}
+
 /**
- * Confirms the form, and remembers the e-mail address for the next forms.
- * @param {{token: string, code: string, form_id?: string}} confirmation Its token then signs a new member in.
- * @param {string} email
- * @param {string} [requestId] The id of the form's own request, for the log.
+ * Returns whether it worked. Somebody who cannot be signed in is a member all the same.
+ *
+ * @param {string} token
  */
-async function confirm(confirmation, email, requestId = newId()) {
-  const result = await (isPetition
-    ? callApi("/membership/signatures/confirm", confirmation)
-    : callApi("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId }));
-  const hasJoined = result.status === "joined";
-  // Somebody who cannot be signed in is a member all the same.
-  const session =
-    hasJoined && (await callApi("/access/sign-in/joining", { token: confirmation.token }).catch(() => null));
+async function signInNewMember(token) {
+  const session = await callApi("/access/sign-in/joining", { token }).catch(() => null);
   if (session) stored.isSignedIn.write(true);
+  return Boolean(session);
+}
+
+/**
+ * Keeps the proof and the contact details for the visitor's next form.
+ *
+ * @param {{name: string, email: string, proof: string}} confirmed
+ */
+function rememberConfirmed(confirmed) {
+  const { name, email } = confirmed;
+  const earlierDetails = stored.visitor();
+  // The response has no phone number, so the remembered number stays if it belongs to the same e-mail address.
+  const phone = earlierDetails?.email === email ? earlierDetails.phone : null;
+  stored.confirmed.write({ ...confirmed, form: formKey, at: Date.now() });
+  rememberVisitor({ name, email, phone });
+}
+
+/**
+ * @param {{token: string, code: string, form_id?: string}} confirmation
+ * @param {string} email
+ * @param {string} [requestId]
+ */
+async function sendConfirmation(confirmation, email, requestId = newId()) {
+  const response = isPetition
+    ? await callApi("/membership/signatures/confirm", confirmation)
+    : await callApi("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId });
+  const hasJoined = response.status === "joined";
+  const isSignedIn = hasJoined && (await signInNewMember(confirmation.token));
   pending.write(null);
-  // Remove the code from the URL.
+  // Remove the mailed link's code from the URL.
   history.replaceState(null, "", location.origin + location.pathname + location.search);
-  if (result.confirmed) {
-    const { name, email } = result.confirmed;
-    const earlier = stored.visitor();
-    stored.confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });
-    remember({ name, email, phone: earlier?.email === email ? earlier?.phone : null });
-  }
+  // `confirmed` is null if the request was a repetition.
+  if (response.confirmed) rememberConfirmed(response.confirmed);
   if (isPetition) await thankSigner();
-  else thankJoiner(hasJoined ? "joined" : "applied", result.unit, { isSignedIn: Boolean(session) });
+  else thankJoiner(hasJoined ? STEP.joined : STEP.awaitsApproval, response.unit, { isSignedIn });
 }
 
 /** @param {HTMLFormElement} form */
-const codeOf = (form) => textOf(form, "code").replace(/\D/g, "");
+const codeDigitsOf = (form) => textOf(form, "code").replace(/\D/g, "");
 
 forms.code = (form) => {
-  const sent = pending.read(); // Null if it has expired.
-  const email = sent?.email ?? textOf(form, "email"); // Typed after `haveCode`.
-  return confirm({ token: sent?.token ?? newId(), code: codeOf(form) }, email, sent?.requestId);
+  const submission = pending.read(); // Null if it has expired.
+  const token = submission?.token ?? newId();
+  const email = submission?.email ?? textOf(form, "email");
+  return sendConfirmation({ token, code: codeDigitsOf(form) }, email, submission?.requestId);
 };
 
-/** For a visitor who has sent the form elsewhere. The step then asks for the e-mail address too. */
-actions.haveCode = () => waitForCode({ token: newId(), at: Date.now() });
+// For a visitor who has sent the form from another tab or device. The step then asks for the e-mail address too.
+actions.haveCode = () => askForCode({ token: newId(), at: Date.now() });
 
 actions.startAgain = () => {
   pending.write(null);
-  showStep(null); // The first step.
+  showStep(STEP.first);
 };
 
 /**
- * Shows what a mail's link is about to confirm, and waits for a tap.
- * @type {(form_id: string, code: string) => Promise<void>}
+ * Shows whose form a mailed link would confirm. If it cannot, the first step warns that the link is wrong or too old
+ * (`isBadLink`), or that the server could not be asked about it (`isLinkUnread`).
+ *
+ * @param {string} form_id
+ * @param {string} code
  */
-async function openLink(form_id, code) {
+async function previewLink(form_id, code) {
   let preview;
   try {
     const body = { form_id, code };
-    preview = await (isPetition
-      ? callApi("/membership/signatures/preview", body)
-      : callApi("/membership/joining/preview", body));
+    preview = isPetition
+      ? await callApi("/membership/signatures/preview", body)
+      : await callApi("/membership/joining/preview", body);
   } catch (error) {
-    return update(hasErrorCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
+    if (hasErrorCode(error, "invalid")) return updateValues({ isBadLink: true });
+    return updateValues({ isLinkUnread: true });
   }
-  if (isPetition && preview.petition_id !== petitionId) return update({ isBadLink: true });
+  if (isPetition && preview.petition_id !== petitionId) return updateValues({ isBadLink: true });
   const token = newId();
-  const { email } = preview;
-  // The tap submits the form "link".
-  forms.link = (form) => confirm({ token, code: codeOf(form), form_id }, email);
-  showStep("linked", { ...preview, place: preview.unit_name });
-  fieldOf(findForm("link"), "code")?.setAttribute("value", code.replace(/(\d{4})(?=\d)/g, "$1 "));
+  // The step's button submits the form "link", in which the code is already filled in.
+  forms.link = (form) => sendConfirmation({ token, code: codeDigitsOf(form), form_id }, preview.email);
+  showStep(STEP.confirmLink, { ...preview, place: preview.unit_name });
+  const codeInGroupsOfFour = code.replace(/(\d{4})(?=\d)/g, "$1 ");
+  fieldOf(findForm("link"), "code")?.setAttribute("value", codeInGroupsOfFour);
 }
 
-/** Leaves the step that waits for a code, if the mail's link was tapped in another tab. */
-function followOtherTab() {
-  const sent = pending.read();
-  const latest = stored.confirmed.read();
-  if (!sent || !latest) return;
-  const isSameForm = latest.form === formName && latest.email === sent.email;
-  const isConfirmedSince = latest.at >= sent.at;
-  if (!isSameForm || !isConfirmedSince) return;
+/** The mailed link opens in another tab. Once the visitor has confirmed there, this tab stops asking for the code. */
+function finishIfConfirmedInOtherTab() {
+  const submission = pending.read();
+  const confirmed = stored.confirmed.read();
+  if (!submission || !confirmed) return;
+  const isSameForm = confirmed.form === formKey && confirmed.email === submission.email;
+  const isConfirmedAfterSending = confirmed.at >= submission.at;
+  if (!isSameForm || !isConfirmedAfterSending) return;
   pending.write(null);
   if (isPetition) thankSigner();
-  else showStep("mailed");
+  // Only the other tab knows whether the visitor has joined or awaits approval.
+  else showStep(STEP.resultByMail);
 }
 
-/** Opens the step that the link asks for, or else the step at which the visitor left the page. */
+/** When the page loads, this opens the step for a mailed link, or else the step at which the visitor left the page. */
 export async function resumeConfirming() {
-  if (!firstForm) return;
-  const code = getHashParam("code");
-  const sent = pending.read();
-  setInterval(checkMail, MAIL_CHECK_MS);
-  addEventListener("storage", followOtherTab);
-  if (code !== null) return openLink(getHashParam("form") ?? "", code);
-  if (sent) waitForCode(sent);
-  followOtherTab();
+  if (!mainForm) return;
+  const linkCode = getHashParam("code");
+  const submission = pending.read();
+  setInterval(checkMailStatus, MAIL_CHECK_MS);
+  addEventListener("storage", finishIfConfirmedInOtherTab);
+  if (linkCode !== null) return previewLink(getHashParam("form") ?? "", linkCode);
+  if (submission) askForCode(submission);
+  finishIfConfirmedInOtherTab();
+}
+
+// The last steps
+
+async function thankSigner() {
+  lastAttempt = NO_ATTEMPT;
+  // The page was rendered with a count that lacks this signature, so no count is shown until a new one has come.
+  showStep(STEP.signed, { count: null });
+  /** @type {Membership["PetitionResponse"] | null} */
+  const petition = await callApi(`/membership/petitions/${petitionId}`).catch(() => null);
+  if (!petition) return;
+  const signatureCount = petition.online + petition.paper;
+  updateValues({ count: signatureCount.toLocaleString(language) });
+}
+
+/**
+ * Shows a step that names the joiner's branch, or links to the branch's public page.
+ *
+ * @param {string} step
+ * @param {string} unit
+ * @param {object} [values]
+ */
+function showStepWithBranch(step, unit, values) {
+  const branchName = mainForm && findBranchName(mainForm, unit);
+  const branchPagePath = `${pageData.addresses.meet}/${unit}`;
+  showStep(step, { place: branchName, meetPath: branchPagePath, ...values });
+}
+
+/**
+ * @param {string} step
+ * @param {string} unit
+ * @param {object} [values]
+ */
+function thankJoiner(step, unit, values) {
+  // The member's link or the conversation that brought the visitor has now been credited.
+  stored.via.write(null);
+  stored.conversation.write(null);
+  // Only somebody who is not yet a member still needs the receipts, with which they can withdraw earlier requests.
+  if (step !== STEP.awaitsApproval) stored.receipts.write(null);
+  showStepWithBranch(step, unit, values);
+}
+
+/**
+ * Tells the minimum age, and the branch's e-mail address if it can be fetched.
+ *
+ * @param {string} unit
+ */
+async function showTooYoung(unit) {
+  const contact = await callApi(`/membership/units/${unit}/contact-address`).catch(() => null);
+  showStepWithBranch(STEP.tooYoung, unit, { contact: contact?.email, mailto: `mailto:${contact?.email}` });
 }

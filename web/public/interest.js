@@ -1,99 +1,143 @@
-/** Signing up for an open activity, asking for a call, and the receipts that let the visitor take a request back. */
+/**
+ * The public form with which a visitor asks for a call, or signs up for an activity. The API calls both "interest".
+ *
+ * The server renders these `data-` attributes on the form:
+ *
+ *     wish            what the visitor wants: to "join", to "come" to an activity, or to "know_more"
+ *     activity        the id of the activity, if the form is a sign-up
+ *     later           the ids of a repeating activity's later dates, which the checkbox `series` signs up for too
+ *     title, about    the texts for the receipt
+ *
+ * A receipt is a card that shows what this tab has sent. The browser makes a random `token` for each request, and the
+ * receipt has a link with that token, which withdraws the request.
+ *
+ * Somebody whom the party already knows may come by a mailed invitation. They get the form "invited" instead, which
+ * asks for no contact details.
+ */
 
-import { confirmed, conversation, Memory, receipts, via } from "../api/visitor.js";
 /** @import { Receipt } from "../api/visitor.js" */
+import * as stored from "../api/visitor.js";
 import {
   actions,
-  all,
+  afterUpdate,
   callApi,
-  copyOf,
+  cloneTemplate,
+  ERROR_CODE,
   fieldOf,
   fill,
+  findAll,
+  findBranchName,
   findForm,
   forms,
   getHashParam,
   hasErrorCode,
   isChecked,
   newId,
-  offeredBranchName,
-  onShow,
   pageData,
   Refusal,
-  remember,
+  rememberVisitor,
   showStep,
   textOf,
-  update,
+  updateValues,
 } from "./view.js";
 
-/**
- * A request that got no response, and may have arrived.
- * @type {Memory<{id: string, token: string, content: string}>}
- */
-const unanswered = new Memory("sessionStorage", "unanswered");
+/** The page shows one step at a time. These are the ids of their templates. The first step has no template. */
+const STEP = { first: null, callForm: "call", thanks: "asked" };
 
 /**
- * Sends the request. A second try replaces one that got no response, so the visitor counts once.
+ * A request that got no response, and may have been saved all the same. `content` is its JSON.
+ *
+ * @type {stored.Memory<{id: string, token: string, content: string}>}
+ */
+const unanswered = new stored.Memory("sessionStorage", "unanswered");
+
+/**
+ * Sends a request so that the visitor counts once, even if an earlier try is unanswered. An unchanged request reuses
+ * that try's id and token, and a changed request first withdraws that try.
+ *
  * @param {Omit<Membership["InterestRequest"], "id" | "token">} request
  */
-async function register(request) {
+async function sendInterest(request) {
   const content = JSON.stringify(request);
   const earlier = unanswered.read();
-  if (earlier && earlier.content !== content) await callApi("/membership/interest/withdraw", { token: earlier.token });
-  const { id, token } = earlier?.content === content ? earlier : { id: newId(), token: newId() };
+  const isUnchanged = earlier?.content === content;
+  if (earlier && !isUnchanged) await callApi("/membership/interest/withdraw", { token: earlier.token });
+  const { id, token } = isUnchanged ? earlier : { id: newId(), token: newId() };
   unanswered.write({ id, token, content });
   try {
     /** @type {Membership["FormResponse"]} */
-    const result = await callApi("/membership/interest", { ...request, id, token });
+    const response = await callApi("/membership/interest", { ...request, id, token });
     unanswered.write(null);
-    return { token, isConfirmed: result.is_confirmed };
+    return { token, isEmailConfirmed: response.is_confirmed };
   } catch (error) {
-    // Being told to wait says nothing about an earlier try.
-    if (!["not_saved", "often"].some((code) => hasErrorCode(error, code))) unanswered.write(null);
+    // Without a response, this try may have been saved. After a rate limit, an earlier try still may have been.
+    const mayBeSaved = hasErrorCode(error, ERROR_CODE.noResponse) || hasErrorCode(error, ERROR_CODE.rateLimited);
+    if (!mayBeSaved) unanswered.write(null);
     throw error;
   }
 }
 
-/** @type {(form: HTMLFormElement, sent: Pick<Receipt, "token" | "unit" | "wantsMail">) => void} */
-function thank(form, sent) {
+/**
+ * @param {HTMLFormElement} form
+ * @param {object} sent
+ * @param {string | null} sent.token Null for an invited guest, whose receipt has no link.
+ * @param {string} sent.unit The code of the branch that got the request.
+ * @param {boolean} sent.mustConfirmEmail Whether the receipt asks the visitor to confirm their e-mail address.
+ */
+function storeReceiptAndThank(form, { token, unit, mustConfirmEmail }) {
   const { title = "", about = "", activity = "", later = "" } = form.dataset;
-  const dates = [activity, ...(isChecked(form, "series") ? later.split(" ") : [])];
-  receipts.write([{ ...sent, title, about, dates }, ...(receipts.read() ?? [])]);
-  showStep("asked", { place: offeredBranchName(form, sent.unit) || pageData.place });
+  const laterActivityIds = isChecked(form, "series") ? later.split(" ") : [];
+  const activityIds = [activity, ...laterActivityIds];
+  /** @type {Receipt} */
+  const receipt = { token, unit, wantsMail: mustConfirmEmail, title, about, dates: activityIds };
+  const earlierReceipts = stored.receipts.read() ?? [];
+  stored.receipts.write([receipt, ...earlierReceipts]);
+  const branchName = findBranchName(form, unit) || pageData.place;
+  showStep(STEP.thanks, { place: branchName });
 }
 
 forms.interest = async (form) => {
   const email = textOf(form, "email") || null;
   const phone = textOf(form, "phone") || null;
-  const person = { name: textOf(form, "name"), email, phone };
+  const contactDetails = { name: textOf(form, "name"), email, phone };
+  // A branch's own page does not ask for the branch.
   const unit = textOf(form, "unit") || (pageData.unit ?? "");
-  const wantsMail = isChecked(form, "wants_mail");
+  const hasTickedMail = isChecked(form, "wants_mail");
   if (!email && !phone) throw new Refusal("no_contact");
-  if (!email && wantsMail) throw new Refusal("invalid", ["email"]);
-  const { token, isConfirmed } = await register({
-    ...person,
+  if (!email && hasTickedMail) throw new Refusal("invalid", ["email"]);
+  const { token, isEmailConfirmed } = await sendInterest({
+    ...contactDetails,
     unit,
     wish: /** @type {Membership["InterestRequest"]["wish"]} */ (form.dataset.wish),
     consent: true,
     activity_id: form.dataset.activity ?? null,
     series: isChecked(form, "series"),
-    conversation_id: conversation.read(),
-    wants_mail: wantsMail,
+    // The conversation at the door that brought the visitor, if any.
+    conversation_id: stored.conversation.read(),
+    wants_mail: hasTickedMail,
     language: /** @type {Mail["TemplateResponse"]["language"]} */ (document.documentElement.lang),
-    via: via.read(),
+    // The token of the member whose personal link brought the visitor, if any.
+    via: stored.via.read(),
     notice_version: pageData.noticeVersion,
-    proof: confirmed.read()?.proof ?? null,
+    // If this browser has just confirmed the e-mail address for another form, the proof spares a second confirmation.
+    proof: stored.confirmed.read()?.proof ?? null,
   });
-  remember(person);
-  thank(form, { token, unit, wantsMail: Boolean(email) && !isConfirmed && (wantsMail || !form.dataset.activity) });
+  rememberVisitor(contactDetails);
+  // The consent to a call includes invitations and mailings, so only a sign-up has a checkbox for them.
+  // They begin once the visitor has confirmed the e-mail address by a mailed link.
+  const isSignup = Boolean(form.dataset.activity);
+  const agreesToMail = hasTickedMail || !isSignup;
+  const mustConfirmEmail = agreesToMail && Boolean(email) && !isEmailConfirmed;
+  storeReceiptAndThank(form, { token, unit, mustConfirmEmail });
 };
 
-/** The token in the link of a prospect's own invitation. */
-const invitationToken = () => /^[0-9a-f]{64}/.exec(getHashParam("i") ?? "")?.[0];
+/** Returns the token in the link of a mailed invitation, `#i=…`, or undefined. */
+const readInvitationToken = () => /^[0-9a-f]{64}/.exec(getHashParam("i") ?? "")?.[0];
 
 forms.invited = async (form) => {
   /** @type {Membership["InvitedSignupRequest"]} */
   const body = {
-    invitation_token: invitationToken() ?? "",
+    invitation_token: readInvitationToken() ?? "",
     activity_id: form.dataset.activity ?? "",
     series: isChecked(form, "series"),
   };
@@ -101,48 +145,68 @@ forms.invited = async (form) => {
     await callApi("/membership/interest/invited", body);
   } catch (error) {
     if (!hasErrorCode(error, "not_found")) throw error;
-    return showStep(null, { isInvited: false, isBadLink: true });
+    // The token is not valid, so say that, and offer the ordinary form.
+    return showStep(STEP.first, { isInvited: false, isBadLink: true });
   }
-  thank(form, { token: null, unit: pageData.unit ?? "", wantsMail: false });
+  storeReceiptAndThank(form, { token: null, unit: pageData.unit ?? "", mustConfirmEmail: false });
 };
 
+// The visitor is not the invited person, and gets the ordinary form. Nothing is sent.
 actions.declineInvitation = () => {
-  update({ isInvited: false });
+  updateValues({ isInvited: false });
   fieldOf(findForm("interest"), "name")?.focus();
 };
 
+// Opens the form for a call. On the page for joining, it takes over what the visitor has typed so far.
 actions.askForCall = (button) => {
-  const joining = findForm("join");
-  // "Back" leaves the form, as it would close a dialog.
+  const joiningForm = findForm("join");
+  // The browser's "Back" leaves the form, as it would close a dialog.
   history.pushState(null, "");
-  addEventListener("popstate", () => showStep(null), { once: true });
-  showStep("call");
-  const form = findForm("interest");
+  addEventListener("popstate", () => showStep(STEP.first), { once: true });
+  showStep(STEP.callForm);
+  const callForm = findForm("interest");
+  // A button can give the form a wish of its own, with the receipt's title for that wish.
   const { wish, title } = button.dataset;
-  if (form && wish) Object.assign(form.dataset, { wish, title });
+  if (callForm && wish) Object.assign(callForm.dataset, { wish, title });
+  if (!joiningForm) return;
   for (const name of ["name", "phone", "unit"]) {
-    const field = fieldOf(form, name);
-    if (field && joining) field.value = textOf(joining, name) || field.value;
+    const field = fieldOf(callForm, name);
+    if (field) field.value = textOf(joiningForm, name) || field.value;
   }
 };
 
-onShow.push(() => {
-  const sent = receipts.read() ?? [];
-  for (const tag of all("[data-signed-up]"))
-    tag.hidden = !sent.some(({ dates }) => dates.includes(tag.dataset.signedUp ?? ""));
-  for (const list of all("[data-receipts]"))
-    for (const receipt of sent) {
-      const card = copyOf("receipt");
-      const link = receipt.token && `${location.origin}${pageData.addresses.meet}/${receipt.unit}#w=${receipt.token}`;
-      fill(card, { ...receipt, link });
-      list.append(card);
-    }
-});
+/** @param {string} activityId */
+function hasSignedUpFor(activityId) {
+  const receipts = stored.receipts.read() ?? [];
+  return receipts.some(({ dates: activityIds }) => activityIds.includes(activityId));
+}
 
-/** Shows an activity's page as the visitor left it, or as their invitation asks. */
+/** A listed activity has a tag, `data-signed-up="<its id>"`, which is shown once the visitor has signed up. */
+function showSignedUpTags() {
+  for (const tag of findAll("[data-signed-up]")) tag.hidden = !hasSignedUpFor(tag.dataset.signedUp ?? "");
+}
+
+/** @param {Receipt} receipt */
+function renderReceipt(receipt) {
+  const branchPageUrl = `${location.origin}${pageData.addresses.meet}/${receipt.unit}`;
+  const withdrawalUrl = receipt.token && `${branchPageUrl}#w=${receipt.token}`;
+  const card = cloneTemplate("receipt");
+  fill(card, { ...receipt, link: withdrawalUrl });
+  return card;
+}
+
+/** `updateValues` has just emptied the list. */
+function showReceipts() {
+  const receipts = stored.receipts.read() ?? [];
+  for (const list of findAll("[data-receipts]")) list.append(...receipts.map(renderReceipt));
+}
+
+afterUpdate.push(showSignedUpTags, showReceipts);
+
+/** On an activity's page, thanks a visitor who has signed up already, or else shows the right one of the two forms. */
 export function resumeSignup() {
-  const activity = findForm("interest")?.dataset.activity;
-  if (!activity) return;
-  if (receipts.read()?.some(({ dates }) => dates.includes(activity))) showStep("asked");
-  else update({ isInvited: Boolean(invitationToken()) });
+  const activityId = findForm("interest")?.dataset.activity;
+  if (!activityId) return;
+  if (hasSignedUpFor(activityId)) showStep(STEP.thanks);
+  else updateValues({ isInvited: Boolean(readInvitationToken()) });
 }

@@ -1,105 +1,170 @@
-/** Starts a public page. The page is complete without this script, except that its forms cannot be sent. */
+/**
+ * The entry point of the public pages, on which anybody can join the party, sign a petition, sign up for an activity or
+ * ask for a call. The server has rendered the page, and only its buttons and forms need this script.
+ *
+ * The script first checks whether the visitor belongs at another URL (`redirectOrStart`). If not, it connects the page to
+ * the handlers in `view.js`: `actions.share` handles `<button data-action="share">`, `forms.join` sends
+ * `<form data-form="join">`, and `updateValues` fills in or reveals the elements that name a value.
+ */
 
 import { noteInput } from "../api/unsaved.js";
+// `attempt` returns undefined instead of throwing, if the browser blocks storage.
 import { attempt } from "../api/visitor.js";
 import { resumeConfirming } from "./confirming.js";
 import { resumeSignup } from "./interest.js";
 import {
   actions,
-  all,
+  afterUpdate,
+  findAll,
   forms,
   getHashParam,
-  onShow,
   pageData,
-  readLink,
-  remember,
+  showVisitor,
+  storeReferrer,
   submit,
   textOf,
-  update,
+  updateValues,
 } from "./view.js";
 
+/** A link from a mail or a receipt is personal if it has one of these tokens after its `#`. */
+const PERSONAL_TOKEN_PARAMS = [
+  "w", // Withdraws a request to be contacted.
+  "s", // Manages a sign-up for an activity, or a signature on a petition.
+  "m", // Manages a subscription to mail.
+];
+
+/** `meet` is the URL path under which each branch has its page, and `petition` the one for petitions. */
+const publicPaths = pageData.addresses;
 const sharedUrl = location.origin + pageData.path;
 
 /** @param {string} language */
-function loadIn(language) {
+function switchLanguage(language) {
   attempt(() => localStorage.setItem("lang", language));
   location.replace(`${location.origin}${location.pathname}?lang=${language}${location.hash}`);
 }
 
-async function copy() {
+async function copyLink() {
   try {
     await navigator.clipboard.writeText(sharedUrl);
-    update({ isCopied: true });
+    updateValues({ isCopied: true });
   } catch {
-    update({ cannotCopy: true });
+    updateValues({ cannotCopy: true });
   }
 }
 
 /** Opens the phone's share sheet. Without one, it copies the link. */
-async function share() {
-  if (!navigator.share) return copy();
+async function shareLink() {
+  if (!navigator.share) return copyLink();
   try {
     await navigator.share({ title: document.title, url: sharedUrl });
   } catch (error) {
-    if (!(error instanceof DOMException && error.name === "AbortError")) await copy();
+    const isCancelled = error instanceof DOMException && error.name === "AbortError";
+    if (!isCancelled) await copyLink();
   }
 }
 
-Object.assign(actions, { copy, share, back: () => history.back(), reload: () => location.reload() });
-actions.switchLanguage = (button) => loadIn(button.lang);
-forms.chooseBranch = (form) => location.assign(`${pageData.addresses.meet}/${textOf(form, "unit")}${location.search}`);
+actions.copy = copyLink;
+actions.share = shareLink;
+actions.back = () => history.back();
+actions.reload = () => location.reload();
+actions.switchLanguage = (button) => switchLanguage(button.lang);
 
-onShow.push(() => {
-  for (const button of all("[type=submit]")) button.removeAttribute("disabled");
-  // A language that the visitor has chosen follows along to the next public page.
-  if (!new URLSearchParams(location.search).has("lang")) return;
-  for (const link of /** @type {HTMLAnchorElement[]} */ (all("a[href^='/']")))
-    link.search ||= `lang=${document.documentElement.lang}`;
-});
+forms.chooseBranch = (form) => {
+  const branchCode = textOf(form, "unit");
+  location.assign(`${publicPaths.meet}/${branchCode}${location.search}`);
+};
 
-/** Returns the URL at which the application acts on a personal link from a mail or a receipt, if this is one. */
-function findOwnScreen() {
-  const [, name, subject] = location.pathname.split("/");
-  const isPetition = `/${name}` === pageData.addresses.petition;
-  if (!["w", "s", "m"].some((key) => getHashParam(key) !== null)) return null;
-  return `${isPetition ? "/signature" : "/link"}${subject ? `/${subject}` : ""}${location.hash}`;
+/** The server renders the buttons disabled, so that the browser cannot send a form before this script has loaded. */
+function enableSubmitButtons() {
+  for (const button of findAll("[type=submit]")) button.removeAttribute("disabled");
 }
 
-/** Shows the notice that `navigateWithToast` in the application has left, which tells a member that they have left the party. */
+/** If the URL chooses a language, the links to the site's other pages keep that language. */
+function addLanguageToLinks() {
+  if (!new URLSearchParams(location.search).has("lang")) return;
+  const links = /** @type {HTMLAnchorElement[]} */ (findAll("a[href^='/']"));
+  for (const link of links) link.search ||= `lang=${document.documentElement.lang}`;
+}
+
+afterUpdate.push(enableSubmitButtons, addLanguageToLinks);
+
+/** Shows the message that the application has left for this page, which tells a member that they have left the party. */
 function showCarriedNotice() {
-  update({ notice: attempt(() => sessionStorage.getItem("notice")) });
+  const notice = attempt(() => sessionStorage.getItem("notice"));
+  updateValues({ notice });
   attempt(() => sessionStorage.removeItem("notice"));
 }
 
+/** @param {MouseEvent} event */
+function runClickedAction({ target, detail: clickCount }) {
+  // After the first click of a double click, another button may be under the pointer.
+  if (clickCount >= 2) return;
+  const button = target instanceof Element ? target.closest("[data-action]") : null;
+  if (button instanceof HTMLElement) actions[button.dataset.action ?? ""]?.(button);
+}
+
 function start() {
-  addEventListener("click", ({ target, detail }) => {
-    const button = target instanceof Element ? target.closest("[data-action]") : null;
-    // After the first click of a double click, something else may be under the pointer.
-    if (button instanceof HTMLElement && detail < 2) actions[button.dataset.action ?? ""]?.(button);
-  });
+  addEventListener("click", runClickedAction);
   addEventListener("input", noteInput);
   addEventListener("submit", (event) => {
     event.preventDefault();
     submit(/** @type {HTMLFormElement} */ (event.target));
   });
+  // The tokens after `#` are read only at the start, and a link that differs only there does not load the page anew.
   addEventListener("hashchange", () => location.reload());
-  // After "Not you?", "Back" must not show a name.
-  addEventListener("pageshow", (event) => event.persisted && location.reload());
-  readLink();
-  remember();
+  // "Back" can restore a page from the browser's cache, with the name of a visitor who has since asked to be forgotten.
+  addEventListener("pageshow", (event) => {
+    if (event.persisted) location.reload();
+  });
+  storeReferrer();
+  showVisitor();
   showCarriedNotice();
+  // The visitor may have signed up for this activity already, or be about to confirm a form with a mailed code.
   resumeSignup();
   resumeConfirming();
+  // Browser tests and the benchmark wait for this attribute.
   document.body.dataset.started = "";
 }
 
-// Some programs encode the # of a link, which makes its token a part of the path.
-const [path, fragment] = location.pathname.split("%23");
-const ownScreen = findOwnScreen();
-const chosen = attempt(() => localStorage.getItem("lang")) ?? "";
-// Without the origin, a path that begins with two slashes would name another site.
-if (fragment !== undefined)
-  location.replace(`${location.origin}${path}#${fragment.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
-else if (ownScreen) location.replace(ownScreen);
-else if (pageData.languages.includes(chosen) && chosen !== document.documentElement.lang) loadIn(chosen);
-else start();
+/**
+ * Some programs encode the `#` of a link, which makes its token a part of the path.
+ *
+ * @returns {string | null} The URL with `/page#w=abc` instead of `/page%23w%3Dabc`, or null if it needs no repair.
+ */
+function findRepairedUrl() {
+  const [path, encodedFragment] = location.pathname.split("%23");
+  if (encodedFragment === undefined) return null;
+  const fragment = encodedFragment.replace(/%3D/gi, "=").replace(/%26/g, "&");
+  // Without the origin, a path that begins with two slashes would name another site.
+  return `${location.origin}${path}#${fragment}`;
+}
+
+/**
+ * A personal link points to a public page, but a screen of the main application handles it:
+ *
+ *     a branch's page    <meet>/1280#w=abc        /link/1280#w=abc
+ *     a petition         <petition>/<id>#s=abc    /signature/<id>#s=abc
+ *
+ * @returns {string | null} The URL of that screen, or null if the link is not personal.
+ */
+function findPersonalScreenUrl() {
+  const isPersonal = PERSONAL_TOKEN_PARAMS.some((name) => getHashParam(name) !== null);
+  if (!isPersonal) return null;
+  const [, firstSegment, branchOrPetition] = location.pathname.split("/");
+  const isPetition = `/${firstSegment}` === publicPaths.petition;
+  const screenPath = isPetition ? "/signature" : "/link";
+  const path = branchOrPetition ? `${screenPath}/${branchOrPetition}` : screenPath;
+  return path + location.hash;
+}
+
+function redirectOrStart() {
+  const otherUrl = findRepairedUrl() ?? findPersonalScreenUrl();
+  const savedLanguage = attempt(() => localStorage.getItem("lang")) ?? "";
+  const prefersOtherLanguage =
+    pageData.languages.includes(savedLanguage) && savedLanguage !== document.documentElement.lang;
+  if (otherUrl) location.replace(otherUrl);
+  else if (prefersOtherLanguage) switchLanguage(savedLanguage);
+  else start();
+}
+
+redirectOrStart();

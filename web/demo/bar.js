@@ -17,19 +17,19 @@ const RELOAD_STEP = 0.2;
 const CACHE_MS = 1500;
 
 /** The progress at which the screen's data was loaded. */
-let loadedAt = demo.progress;
+let progressAtLastLoad = demo.progress;
 
 export async function loadDemoBar() {
   await Promise.all([loadStyles(new URL("bar.css", import.meta.url)), followDemo(onChange).catch(() => {})]);
-  loadedAt = demo.progress;
+  progressAtLastLoad = demo.progress;
 }
 
 function onChange() {
   rerender();
-  if (demo.progress < Math.min(loadedAt + RELOAD_STEP, 1) || loadedAt === 1) return;
-  loadedAt = demo.progress;
+  if (demo.progress < Math.min(progressAtLastLoad + RELOAD_STEP, 1) || progressAtLastLoad === 1) return;
+  progressAtLastLoad = demo.progress;
   loadOrganisation().then(refetchAll);
-  if (loadedAt === 1) setTimeout(refetchAll, CACHE_MS);
+  if (progressAtLastLoad === 1) setTimeout(refetchAll, CACHE_MS);
 }
 
 /** @param {Session} [session] */

@@ -28,13 +28,13 @@ async function send(url, token, body) {
 }
 
 /** @type {() => Promise<Access["DemoTokenResponse"]>} */
-const fetchGrant = () => send("/access/demo-token", "", {});
+const fetchDemoAccess = () => send("/access/demo-token", "", {});
 
 /**
  * Returns the items of all pages of a list.
  * @type {(url: string, token: string) => Promise<any[]>}
  */
-async function readAll(url, token) {
+async function fetchAllPages(url, token) {
   let page = await send(`${url}&limit=500`, token);
   const items = page.items ?? [];
   while (page.next) {
@@ -46,12 +46,12 @@ async function readAll(url, token) {
 
 /**
  * Returns the id of a member of the branch who has not completed the course.
- * @param {Access["DemoTokenResponse"]} grant
+ * @param {Access["DemoTokenResponse"]} demoAccess
  */
 async function findParticipant({ token, units: [unit] }) {
   const [members, completions] = await Promise.all([
-    readAll(`/membership/members?unit=${unit}&status=member`, token),
-    readAll(`/training/completions?unit=${unit}`, token),
+    fetchAllPages(`/membership/members?unit=${unit}&status=member`, token),
+    fetchAllPages(`/training/completions?unit=${unit}`, token),
   ]);
   const completedIds = completions.filter(({ course_id }) => course_id === COURSE.id).map(({ member_id }) => member_id);
   return members.find(({ id }) => !completedIds.includes(id))?.id;
@@ -59,15 +59,16 @@ async function findParticipant({ token, units: [unit] }) {
 
 /**
  * The bodies have no id, so that each "Execute" is a new request.
- * @type {(operation: Operation, grant: Access["DemoTokenResponse"]) => Promise<void>}
+ * @type {(operation: Operation, demoAccess: Access["DemoTokenResponse"]) => Promise<void>}
  */
-async function adaptExample({ operationId, parameters = [], requestBody }, grant) {
-  const [unit] = grant.units;
+async function adaptExample({ operationId, parameters = [], requestBody }, demoAccess) {
+  const [unit] = demoAccess.units;
   // The demo is always Swedish, and Swedish dates have the API's format.
-  const today = new Date(grant.now).toLocaleDateString("sv-SE", { timeZone: "Europe/Stockholm" });
+  const today = new Date(demoAccess.now).toLocaleDateString("sv-SE", { timeZone: "Europe/Stockholm" });
   for (const parameter of parameters) {
     if (parameter.example === EXAMPLE_BRANCH) parameter.example = unit;
     if (parameter.name === "year" && parameter.example) parameter.example = Number(today.slice(0, 4));
+    // A self-paced course has a single session, with the course's own id.
     if (parameter.name === "session_id" && operationId === "complete_course") parameter.example = COURSE.id;
   }
   const body = requestBody?.content["application/json"];
@@ -75,7 +76,7 @@ async function adaptExample({ operationId, parameters = [], requestBody }, grant
   if (operationId === "join") body.example = { unit, name: "Eva Exempel", joined_on: today, source: "digital" };
   if (operationId === "log_conversation") body.example = { unit, arena: "door", held_on: today, count: 3 };
   if (operationId === "complete_course")
-    body.example = { member_id: await findParticipant(grant), completed_on: today };
+    body.example = { member_id: await findParticipant(demoAccess), completed_on: today };
 }
 
 /**
@@ -90,9 +91,9 @@ export async function adaptDocument(spec) {
     spec.paths = {};
     spec.tags = [];
   }
-  const grant = await fetchGrant();
+  const demoAccess = await fetchDemoAccess();
   const operations = Object.values(spec.paths).flatMap((methods) => Object.values(methods));
-  for (const operation of operations) await adaptExample(operation, grant);
+  for (const operation of operations) await adaptExample(operation, demoAccess);
 }
 
 /**
@@ -100,7 +101,7 @@ export async function adaptDocument(spec) {
  * @param {{url: string, headers: Record<string, string>}} request
  */
 export async function prepareRequest(request) {
-  const { token, units } = await fetchGrant();
+  const { token, units } = await fetchDemoAccess();
   request.headers.Authorization ??= `Bearer ${token}`;
   // If the course exists already, training changes nothing.
   if (request.url.includes(COURSE.id))

@@ -5,9 +5,9 @@ import { formatNumber } from "../../texts/formats.js";
 /** @import { Lane } from "./state.js" */
 import { html, keyed, nothing } from "../../ui/html.js";
 import { button, tag } from "../../ui/layout.js";
-import { cause } from "./sending.js";
+import { causeEvent } from "./sending.js";
 import { LANES, state } from "./state.js";
-import { grant } from "./token.js";
+import { demoAccess } from "./token.js";
 
 const OBSERVED_STEPS = { sending: 0, failed: 0, stored: 1, published: 2, counted: 3 };
 
@@ -16,7 +16,7 @@ const counterOf = (scoreboard, lane) => scoreboard?.goals.find((goal) => goal.ke
 
 /** @param {string} name */
 const renderService = (name) => html`<a class="service ${name}" href="/${name}/docs" title=${t("events.reference")}
-  ?data-away=${state.away.has(name)}>${name}</a>`;
+  ?data-away=${state.unavailableServices.has(name)}>${name}</a>`;
 
 /** @type {(lane: Lane, level: number) => unknown} */
 function renderCounter(lane, level) {
@@ -27,20 +27,20 @@ function renderCounter(lane, level) {
   return html`<li>
     <p><b>${value === null ? "–" : formatNumber(value)}</b>
       ${change ? keyed(value, tag(`${change > 0 ? "+" : ""}${formatNumber(change)}`, "success")) : nothing}</p>
-    <span class="soft">${state.unitNames.get(grant.units[level]) ?? "…"}</span></li>`;
+    <span class="soft">${state.unitNames.get(demoAccess.units[level]) ?? "…"}</span></li>`;
 }
 
 /** @param {Lane} lane */
-function renderLaneView(lane) {
+function renderLane(lane) {
   const steps = state.selected?.lane === lane ? OBSERVED_STEPS[state.selected.step] : 0;
   const variant = lane === (state.selected?.lane ?? LANES[1]) ? "primary" : "secondary";
   return html`<div class="lane" data-goal=${lane.goal}>
-    ${button(t(`events.action.${lane.service}`), () => cause(lane), { variant, icon: lane.icon })}
+    ${button(t(`events.action.${lane.service}`), () => causeEvent(lane), { variant, icon: lane.icon })}
     <i class="wire arrow" ?data-lit=${steps >= 1}></i>
     <div class="route">
       ${renderService(lane.service)}
       <i class="wire" ?data-lit=${steps >= 2}></i>
-      ${tag(html`<code>${lane.event}</code>`, steps >= 2 ? "success" : "neutral")}
+      ${tag(html`<code>${lane.eventName}</code>`, steps >= 2 ? "success" : "neutral")}
       <i class="wire arrow" ?data-lit=${steps >= 3}></i>
     </div>
     <i class="wire arrow last" ?data-lit=${steps >= 3}></i>
@@ -52,4 +52,4 @@ function renderLaneView(lane) {
 }
 
 export const renderLanes = () =>
-  html`<section class="card lanes">${LANES.map(renderLaneView)}${renderService("metrics")}</section>`;
+  html`<section class="card lanes">${LANES.map(renderLane)}${renderService("metrics")}</section>`;

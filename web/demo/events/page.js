@@ -13,12 +13,12 @@ import { createCatalogueView } from "./catalogue.js";
 import { renderLanes } from "./lanes.js";
 import { state } from "./state.js";
 import { renderDetails, renderLatestEvents } from "./traces.js";
-import { watch } from "./watching.js";
+import { startPolling } from "./watching.js";
 
 const IS_CATALOGUE = location.pathname === "/demo/catalogue";
 
-/** @type {(title: string, about: string, content: Content) => Content} */
-const renderDemoPage = (title, about, content) => html`
+/** @type {(title: string, description: string, content: Content) => Content} */
+const renderDemoPage = (title, description, content) => html`
   <header>
     <span class="brand">${logoImage()}${organisation.name ?? "Samtal"}</span>
     <nav>
@@ -28,17 +28,17 @@ const renderDemoPage = (title, about, content) => html`
       ${button(t("events.application"), "/")}
     </nav>
   </header>
-  <main>${coverPage({ title, below: about, seed: "event", icon: "radio", overlap: true }, content)}</main>`;
+  <main>${coverPage({ title, below: description, seed: "event", icon: "radio", overlap: true }, content)}</main>`;
 
 /** @param {Content} text */
 const renderWarning = (text) => html`<p class="ds-alert" data-color="warning" role="alert">${text}</p>`;
 
 function renderEventsView() {
-  const { isLocal, away, failures } = state;
+  const { isLocal, unavailableServices, failures } = state;
   if (!isLocal) return card({}, renderWarning(t("events.not_local")));
   return html`${renderLanes()}
     ${failures.length ? renderWarning(html`${t("events.failures", { count: failures.length })} ${failures.at(-1)}`) : nothing}
-    ${away.size ? renderWarning(t("events.away", { services: [...away].sort().join(", ") })) : nothing}
+    ${unavailableServices.size ? renderWarning(t("events.away", { services: [...unavailableServices].sort().join(", ") })) : nothing}
     ${demo.progress < 1 ? html`<p class="ds-alert" data-color="info">${describeProgress()}. ${t("events.filling")}</p>` : nothing}
     <div class="traces">${renderDetails()}${renderLatestEvents()}</div>`;
 }
@@ -52,9 +52,9 @@ async function onProgress() {
 document.body.replaceChildren();
 await Promise.all([loadOrganisation(), followDemo(onProgress).catch(() => {})]);
 if (IS_CATALOGUE) {
-  const view = createCatalogueView();
-  mount(() => renderDemoPage(t("events.catalogue"), t("events.catalogue_about"), view()));
+  const renderCatalogue = createCatalogueView();
+  mount(() => renderDemoPage(t("events.catalogue"), t("events.catalogue_about"), renderCatalogue()));
 } else {
   mount(() => renderDemoPage(t("events.title"), t("events.about"), renderEventsView()));
-  watch();
+  startPolling();
 }

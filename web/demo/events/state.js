@@ -1,20 +1,39 @@
-/** What the page has observed. `sending.js` and `watching.js` change it, and the views render it. */
+/**
+ * The state of the demo's page "Watch an event being counted". A visitor presses a button, and watches the steps by which
+ * one request comes to move a counter:
+ *
+ *     sending      the request is on its way to a service, such as membership
+ *     stored       the service has saved it, and has responded (otherwise the step is "failed")
+ *     published    the resulting event is in the service's feed, which is the list of its events that others read
+ *     counted      the service metrics has handled the event, and so has counted it towards a goal
+ *
+ * The page draws one row, or lane, for each of three kinds of event. A trace records how far one event has come.
+ * A scoreboard has the values of one unit's goals, and the counters show these values.
+ *
+ * `sending.js` and `watching.js` change the state, and the views render it.
+ */
 
 /** @import { Content } from "../../types.js" */
 
-/** The three core events. `idField` is the field of the event's data that has the request's id. */
+/** `idField` is the field of the event's data that repeats the request's id. `goal` is the key of the goal that it moves. */
 export const LANES = /** @type {const} */ ([
-  { service: "membership", event: "member_joined", idField: "member_id", goal: "members_recruited", icon: "user-plus" },
+  {
+    service: "membership",
+    eventName: "member_joined",
+    idField: "member_id",
+    goal: "members_recruited",
+    icon: "user-plus",
+  },
   {
     service: "campaign",
-    event: "conversation_logged",
+    eventName: "conversation_logged",
     idField: "conversation_id",
     goal: "conversations",
     icon: "messages-square",
   },
   {
     service: "training",
-    event: "course_completed",
+    eventName: "course_completed",
     idField: "completion_id",
     goal: "courses_completed",
     icon: "graduation-cap",
@@ -22,71 +41,92 @@ export const LANES = /** @type {const} */ ([
 ]);
 
 /** @typedef {typeof LANES[number]} Lane */
+/** @typedef {Metrics["ScoreboardResponse"]} Scoreboard */
 
 /**
- * One event's way from the request to the counters. The times are values of `performance.now()`.
+ * The times are values of `performance.now()`.
+ *
  * @typedef {object} Trace
  * @property {Lane} lane
- * @property {"sending" | "failed" | "stored" | "published" | "counted"} step The last step that was observed.
- * @property {string} [id] The request's id, which is missing if the event was caused elsewhere.
- * @property {{path: string, body: object}} [request]
- * @property {boolean} [isRepeated] Whether the service has recognised the request as a repetition.
- * @property {boolean} [isKnownUnhandled] Whether metrics has answered, and had not handled the event.
- * @property {Campaign["FeedEvent"]} [event]
+ * @property {"sending" | "failed" | "stored" | "published" | "counted"} step The last step that the page has observed.
+ * @property {string} [id] The request's id. It is missing if the event was caused elsewhere, such as in a terminal.
+ * @property {{path: string, body: object}} [request] What was sent. The visitor can read it, and send it again.
+ * @property {boolean} [isRepeated] Whether it was sent again, and the service recognised its id and changed nothing.
+ * @property {boolean} [isKnownUncounted] Whether the page has asked metrics about the event, and found it not yet
+ *   counted. Only then does the list say so, since otherwise every new event would flash that note.
+ * @property {Campaign["FeedEvent"]} [event] The event as the feed has it. All services' feeds have this type.
  * @property {number} [sentAt]
- * @property {number} [publishedAt]
- * @property {number} [countedAt]
+ * @property {number} [seenAt] When the page saw the event in the feed.
+ * @property {number} [countedAt] When the page learnt that the event was counted.
  */
 
-/** @typedef {Trace & {event: Campaign["FeedEvent"], publishedAt: number}} Published */
+/** @typedef {Trace & {event: Campaign["FeedEvent"], seenAt: number}} PublishedTrace */
 
 export const state = {
   /**
-   * This page's requests whose events have not been seen yet, by id.
+   * The traces of this page's requests whose events have not been seen yet, by the request's id.
+   *
    * @type {Map<unknown, Trace>}
    */
-  expected: new Map(),
+  awaitedTraces: new Map(),
   /**
-   * The latest events, with the newest first.
-   * @type {Published[]}
+   * The list "Latest events", with the newest first.
+   *
+   * @type {PublishedTrace[]}
    */
-  latest: [],
+  latestTraces: [],
   /**
-   * The list as it was when the visitor paused it, or null while it is live.
-   * @type {Published[] | null}
+   * That list as it was when the visitor pressed "Pause", or null while it is live.
+   *
+   * @type {PublishedTrace[] | null}
    */
-  pausedList: null,
-  /** @type {Trace | null} */
+  pausedTraces: null,
+  /**
+   * The trace whose steps and details the page shows.
+   *
+   * @type {Trace | null}
+   */
   selected: null,
   /**
-   * The goal boards of the branch, the district and the party.
-   * @type {Metrics["ScoreboardResponse"][]}
+   * The latest scoreboards of three units: a local branch, its district and the whole party.
+   *
+   * @type {Scoreboard[]}
    */
   scoreboards: [],
   /**
-   * The goal boards before the latest click, or before the latest event from elsewhere.
-   * @type {Metrics["ScoreboardResponse"][]}
+   * Earlier scoreboards, with which each counter compares to show its rise, such as "+1". After a click, they are the
+   * scoreboards from just before it. After an event from elsewhere, they are `scoreboardsAtLastCount`.
+   *
+   * @type {Scoreboard[]}
    */
   baselineScoreboards: [],
   /**
-   * The goal boards when an event was last confirmed as counted.
-   * @type {Metrics["ScoreboardResponse"][]}
+   * The scoreboards from when a trace last reached "counted". By the time that the page sees an event from elsewhere,
+   * `scoreboards` may include it already, so only these older ones can show the rise.
+   *
+   * @type {Scoreboard[]}
    */
   scoreboardsAtLastCount: [],
-  /** @type {Map<unknown, string>} */
+  /**
+   * The units' names, by their codes.
+   *
+   * @type {Map<unknown, string>}
+   */
   unitNames: new Map(),
   /**
-   * The services that did not answer when they were last asked.
+   * The services whose latest poll failed.
+   *
    * @type {Set<string>}
    */
-  away: new Set(),
+  unavailableServices: new Set(),
   /**
    * Why requests have failed since the page last had nothing to send.
+   *
    * @type {Content[]}
    */
   failures: [],
   /** The number of requests that are being sent, or are waiting for their turn. */
-  queued: 0,
-  /** False once the server has turned out not to be a local demo, which alone hands out tokens. */
+  unfinishedRequests: 0,
+  /** The page needs a token that only a demo on the visitor's own computer hands out. False once that is refused. */
   isLocal: true,
 };

@@ -8,7 +8,7 @@ import { dayOf } from "../../texts/formats.js";
 const RENEW_AFTER_MS = 10 * 60_000;
 
 /** `units` has the codes of the branch, the district and the party. */
-export const grant = { token: "", units: /** @type {string[]} */ ([]) };
+export const demoAccess = { token: "", units: /** @type {string[]} */ ([]) };
 
 let renewAt = 0;
 let serverAheadMs = 0;
@@ -17,7 +17,7 @@ let renewal = null;
 
 async function renew() {
   const { token, units, now } = await post("/access/demo-token", { body: {}, token: null });
-  Object.assign(grant, { token, units });
+  Object.assign(demoAccess, { token, units });
   serverAheadMs = Date.parse(now) - Date.now();
   renewAt = Date.now() + RENEW_AFTER_MS;
 }
@@ -37,14 +37,14 @@ export async function refreshToken() {
  * @param {(token: string) => Promise<T>} call
  */
 export async function withToken(call) {
-  if (!grant.token) await refreshToken();
+  if (!demoAccess.token) await refreshToken();
   try {
-    return await call(grant.token);
+    return await call(demoAccess.token);
   } catch (error) {
     if (!hasErrorCode(error, "unauthorized")) throw error;
     renewAt = 0;
     await refreshToken();
-    return call(grant.token);
+    return call(demoAccess.token);
   }
 }
 

@@ -18,8 +18,8 @@ import { html, nothing } from "../../ui/html.js";
 import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { nearestFirst, sessionChoice } from "../courses/words.js";
-import { contactName, missingSteps } from "./cells.js";
-import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
+import { contactName, coursesToOffer } from "./cells.js";
+import { COURSE_KIND_BY_STEP, callEntry, interestsEntry, mentorEntry, offerEntry, taskEntry } from "./entries.js";
 import { InterestsField } from "./interests.js";
 import { MentorField } from "./mentors.js";
 import { t } from "./texts/index.js";
@@ -92,11 +92,11 @@ export class CallForm {
       this.#answer = answer;
       rerender();
     };
-    const isWelcome = isNew(this.person.member);
+    const isNewMember = isNew(this.person.member);
     const answers = answersFor(this.person).map((value) => ({ value, label: t(`calls.answer.${value}`) }));
     return html`
-      ${fields.choices("answer", t("calls.what_happened"), answers, { onChange, isOptional: isWelcome })}
-      ${this.#answer === "joined" ? this.#renderJoinFields(fields) : nothing} ${isWelcome ? this.#renderWelcomeFields(fields) : nothing}`;
+      ${fields.choices("answer", t("calls.what_happened"), answers, { onChange, isOptional: isNewMember })}
+      ${this.#answer === "joined" ? this.#renderJoinFields(fields) : nothing} ${isNewMember ? this.#renderWelcomeFields(fields) : nothing}`;
   }
 
   /** @param {Fields} fields */
@@ -113,11 +113,16 @@ export class CallForm {
   /** @param {Fields} fields */
   #renderWelcomeFields(fields) {
     const { member } = this.person;
-    const task = { isOptional: true, maxLength: 80, hint: t("calls.task_hint"), errorMessage: t("calls.task_invalid") };
+    const taskOptions = {
+      isOptional: true,
+      maxLength: 80,
+      hint: t("calls.task_hint"),
+      errorMessage: t("calls.task_invalid"),
+    };
     return html`
       ${this.#interests.render(fields)}
       ${this.#renderOfferFields(fields)}
-      ${member?.task ? nothing : fields.input("title", t("calls.task"), task)}
+      ${member?.task ? nothing : fields.input("title", t("calls.task"), taskOptions)}
       ${member?.mentorship ? nothing : this.#mentor.render(fields)}`;
   }
 
@@ -126,15 +131,15 @@ export class CallForm {
    * @param {Fields} fields
    */
   #renderOfferFields(fields) {
-    const steps = missingSteps(this.person);
+    const steps = coursesToOffer(this.person);
     if (!steps.length) return nothing;
     this.#sessions ??= createStaticResource(() =>
       getAll("/training/upcoming-sessions", { query: { unit: this.person.unit } }),
     );
-    return renderResource(this.#sessions, (all) =>
+    return renderResource(this.#sessions, (sessions) =>
       steps.map((step) => {
         const label = t("calls.offered", { training: t(`calls.${step}`).toLowerCase() });
-        const choices = nearestFirst(all, KINDS[step]).map(sessionChoice);
+        const choices = nearestFirst(sessions, COURSE_KIND_BY_STEP[step]).map(sessionChoice);
         if (!choices.length) return html`<p class="soft">${t(`calls.${step}`)}: ${t("invite.none.course")}</p>`;
         return fields.select(step, label, [{ value: "", label: "–" }, ...choices], { isOptional: true });
       }),
@@ -188,7 +193,7 @@ export class CallForm {
       entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
     const { changes } = this.#interests;
     if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
-    for (const step of missingSteps(person)) {
+    for (const step of coursesToOffer(person)) {
       const session_id = values.text(step);
       if (session_id) entries.set(ids[step], offerEntry(person, step, { session_id, offered_on: day }));
     }

@@ -12,18 +12,18 @@ import { t } from "./texts/index.js";
 
 export class InterestsField {
   /** @type {Membership["WordResponse"][] | undefined} */
-  #words;
-  #known;
+  #vocabulary;
+  #initial;
   #chosen;
 
   /**
-   * @param {string[]} known The interests so far.
+   * @param {string[]} initial The interests so far.
    */
-  constructor(known) {
-    this.#known = known;
-    this.#chosen = new Set(known);
+  constructor(initial) {
+    this.#initial = initial;
+    this.#chosen = new Set(initial);
     // Until the labels have come, the words stand in for them.
-    if (known.length) this.#fetchWords().then(rerender, () => {});
+    if (initial.length) this.#fetchVocabulary().then(rerender, () => {});
   }
 
   get chosen() {
@@ -32,19 +32,19 @@ export class InterestsField {
 
   get changes() {
     return {
-      added: [...this.#chosen].filter((word) => !this.#known.includes(word)),
-      removed: this.#known.filter((word) => !this.#chosen.has(word)),
+      added: [...this.#chosen].filter((word) => !this.#initial.includes(word)),
+      removed: this.#initial.filter((word) => !this.#chosen.has(word)),
     };
   }
 
-  async #fetchWords() {
-    this.#words ??= withLabels(await getAll("/membership/vocabulary", { query: { kind: "interest" } }));
-    return this.#words;
+  async #fetchVocabulary() {
+    this.#vocabulary ??= withLabels(await getAll("/membership/vocabulary", { query: { kind: "interest" } }));
+    return this.#vocabulary;
   }
 
   async #add() {
     const search = async (/** @type {string} */ text) =>
-      (await this.#fetchWords()).filter(
+      (await this.#fetchVocabulary()).filter(
         ({ word, label }) => !this.#chosen.has(word) && label.toLowerCase().includes(text.toLowerCase()),
       );
     const title = t("calls.interest_add");
@@ -58,7 +58,7 @@ export class InterestsField {
 
   /** @param {string} word */
   #renderRemoveButton(word) {
-    const label = this.#words?.find((interest) => interest.word === word)?.label ?? topicName(word);
+    const label = this.#vocabulary?.find((interest) => interest.word === word)?.label ?? topicName(word);
     const remove = () => {
       this.#chosen.delete(word);
       markFormDirty();

@@ -1,4 +1,18 @@
-/** The dialog about one person: how to reach them, what has been recorded, and what came of this call. */
+/**
+ * The dialog that an officer opens to phone somebody: to welcome a new member, to remind a member of the fee, or to ask a
+ * prospect to join. It shows how to reach the person, what has been recorded so far, and the form for this call.
+ *
+ * A `Person` has either `member` or `prospect` set. A prospect is not a member, but has agreed to be contacted.
+ *
+ *     member.left          they have left the party
+ *     prospect.declined    they have said no to joining
+ *     prospect.wishes      what they have asked for on a public form, such as to come to an activity
+ *     do_not_call          they have asked not to be phoned
+ *     email_bounced        their e-mail address does not work
+ *
+ * The history lists the latest call, and for a member also the courses offered, a voluntary task and a mentor. The officer
+ * can remove each of these, in case it was recorded by mistake.
+ */
 
 /** @import { Session } from "../../types.js" */
 /** @import { Person } from "./cells.js" */
@@ -14,89 +28,86 @@ import { rerender } from "../../ui/render.js";
 import { inviteToActivity, inviteToCourse } from "../members/invite.js";
 import { CallForm } from "./call_form.js";
 import { COLUMNS, contactName, newcomerReason } from "./cells.js";
-import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";
+import { STEPS as COURSES, callEntry, mentorEntry, taskEntry, withdrawOffers } from "./entries.js";
 import { fetchMentors } from "./mentors.js";
 import { renderTextMessageLink } from "./text_message.js";
 import { t } from "./texts/index.js";
 
 /**
- * An entry can be added again, but a withdrawn offer cannot.
+ * Most history items have an `entry`, which can `remove` the record, and `add` it again as an undo. The offer of a course
+ * instead has `withdraw`, which cannot be undone.
+ *
  * @typedef {{entry: Entry} | {withdraw: () => Promise<void>}} Removal
  */
-/**
- * A line of the history.
- * @typedef {{id: string, title: string, day: string, by?: string | null} & Removal} Recorded
- */
+/** @typedef {{id: string, title: string, day: string, callerName?: string | null} & Removal} HistoryItem */
 
 /**
- * Returns what has been recorded about a person, and can be removed.
  * @param {Person} person
- * @param {string} caller
+ * @param {string} officerId The member id of the signed-in officer.
  * @param {string | undefined} mentorName
  */
-function recordedAbout(person, caller, mentorName) {
+function listHistory(person, officerId, mentorName) {
   const { call, member } = person;
-  const { task, mentorship } = member ?? {};
-  /** @type {Recorded[]} */
-  const all = [];
-  if (member?.left) return all;
-  if (call)
-    all.push({
-      id: call.id,
-      title: t(`calls.answer.${call.answer}`),
-      day: call.called_on,
-      by: call.caller_name,
-      entry: callEntry(person, call, caller),
-    });
-  // The steps are the courses that a new member must be offered.
-  for (const step of STEPS) {
-    const { offered_on: day, completed_on: completedOn } = member?.[step] ?? {};
-    const title = t("calls.offer_made", { training: t(`calls.${step}`) });
-    if (day && !completedOn) all.push({ id: step, title, day, withdraw: () => withdrawOffers(person, step) });
+  if (member?.left) return [];
+  /** @type {HistoryItem[]} */
+  const items = [];
+  if (call) {
+    const title = t(`calls.answer.${call.answer}`);
+    const entry = callEntry(person, call, officerId);
+    items.push({ id: call.id, title, day: call.called_on, callerName: call.caller_name, entry });
   }
-  if (task)
-    all.push({
-      id: task.id,
-      title: `${t("calls.task")}: ${task.title}`,
-      day: task.started_on,
-      entry: taskEntry(person, task),
-    });
+  for (const course of COURSES) {
+    const { offered_on, completed_on } = member?.[course] ?? {};
+    if (!offered_on || completed_on) continue;
+    const title = t("calls.offer_made", { training: t(`calls.${course}`) });
+    items.push({ id: course, title, day: offered_on, withdraw: () => withdrawOffers(person, course) });
+  }
+  const { task, mentorship } = member ?? {};
+  if (task) {
+    const title = `${t("calls.task")}: ${task.title}`;
+    items.push({ id: task.id, title, day: task.started_on, entry: taskEntry(person, task) });
+  }
   if (mentorship) {
     const title = mentorName ? `${t("calls.mentor")}: ${mentorName}` : t("calls.has_mentor");
-    all.push({ id: mentorship.id, title, day: mentorship.started_on, entry: mentorEntry(person, mentorship) });
+    items.push({ id: mentorship.id, title, day: mentorship.started_on, entry: mentorEntry(person, mentorship) });
   }
-  return all;
+  return items;
 }
 
 /**
  * @param {Person} person
- * @param {Recorded} recorded
+ * @param {HistoryItem} item
  */
-function removeRecorded(person, recorded) {
-  const { id, title } = recorded;
+function removeHistoryItem(person, item) {
+  const { id, title } = item;
   const successMessage = t("calls.removed", { name: contactName(person), what: title });
-  if ("withdraw" in recorded) {
+  if ("withdraw" in item) {
     const question = { title, message: t("calls.withdraw_offer"), confirmLabel: t("calls.remove") };
-    return confirmAndMutate(question, () => recorded.withdraw().then(() => ({ successMessage })));
+    return confirmAndMutate(question, async () => {
+      await item.withdraw();
+      return { successMessage };
+    });
   }
   return runMutation(async () => {
-    await recorded.entry.remove(id);
+    await item.entry.remove(id);
+    // The removed record keeps its id, so an undo adds a new record.
     const restoredId = newId();
-    return { successMessage, undo: () => recorded.entry.add(restoredId) };
+    return { successMessage, undo: () => item.entry.add(restoredId) };
   });
 }
 
 /**
- * @param {Recorded[]} all
- * @param {(recorded: Recorded) => unknown} remove
+ * @param {HistoryItem[]} items
+ * @param {(item: HistoryItem) => unknown} onRemove
  */
-function renderHistory(all, remove) {
-  const entries = all.map((recorded) => ({
-    title: recorded.title,
-    description: [formatDay(recorded.day), recorded.by].filter(Boolean).join(", "),
-    trailing: button(t("calls.remove"), () => remove(recorded), { variant: "tertiary", ariaContext: recorded.title }),
+function renderHistory(items, onRemove) {
+  if (!items.length) return nothing;
+  const rows = items.map((item) => ({
+    title: item.title,
+    description: [formatDay(item.day), item.callerName].filter(Boolean).join(", "),
+    trailing: button(t("calls.remove"), () => onRemove(item), { variant: "tertiary", ariaContext: item.title }),
   }));
-  return all.length ? html`<section><h3>${t("calls.so_far")}</h3>${itemList(entries)}</section>` : nothing;
+  return html`<section><h3>${t("calls.so_far")}</h3>${itemList(rows)}</section>`;
 }
 
 /** @param {Person} person */
@@ -105,59 +116,96 @@ const renderWarnings = (person) => html`
   ${person.email_bounced ? html`<p class="ds-alert" data-color="warning">${t("calls.bounced_about")}</p>` : nothing}`;
 
 /** @param {Person} person */
+function renderPhone(person) {
+  const phone = person.contact?.phone;
+  if (!phone || person.do_not_call) return phone;
+  return html`${phoneLink(phone)}${renderTextMessageLink(person)}`;
+}
+
+/** @param {Person} person */
+function renderEmail(person) {
+  const email = person.contact?.email;
+  if (!email || person.email_bounced) return email;
+  return mailLink(email);
+}
+
+/**
+ * A row without a value is left out. The last three rows are rendered as in the call lists' table.
+ *
+ * @param {Person} person
+ */
 function renderDetails(person) {
-  const { phone, email } = person.contact ?? {};
-  const columns = [COLUMNS.wishes, COLUMNS.joined, COLUMNS.fee];
+  const { wishes, joined, fee } = COLUMNS;
   return descriptionList([
     [t("calls.reason"), person.do_not_call ? null : newcomerReason(person)],
-    [
-      t("calls.phone"),
-      phone && (person.do_not_call ? phone : html`${phoneLink(phone)}${renderTextMessageLink(person)}`),
-    ],
-    [t("calls.email"), email && (person.email_bounced ? email : mailLink(email))],
-    ...columns.map(({ label, cell }) => /** @type {[string, unknown]} */ ([label, cell(person)])),
+    [t("calls.phone"), renderPhone(person)],
+    [t("calls.email"), renderEmail(person)],
+    [wishes.label, wishes.cell(person)],
+    [joined.label, joined.cell(person)],
+    [fee.label, fee.cell(person)],
   ]);
 }
 
 /**
- * Returns the function that renders the ways to invite a member by mail.
+ * Returns the function that renders the buttons for mailing a member an invitation to a course or an activity.
+ *
  * @param {Person} person
- * @param {string[]} scopes
+ * @param {string[]} scopes The officer's permissions.
  */
-function createInvitationsView({ id, unit, member, contact, email_bounced: hasBounced }, scopes) {
-  if (!member || member.left || !contact?.email || hasBounced || !scopes.includes("mail:invite")) return () => nothing;
+function createInvitationsView({ id, unit, member, contact, email_bounced }, scopes) {
+  const isCurrentMember = member && !member.left;
+  const hasWorkingEmail = contact?.email && !email_bounced;
+  if (!isCurrentMember || !hasWorkingEmail || !scopes.includes("mail:invite")) return () => nothing;
+  const mayOfferCourses = scopes.includes("training:offer");
   let isSent = false;
-  const open = (/** @type {typeof inviteToCourse} */ invite) => async () => {
+
+  /** @param {typeof inviteToCourse} openInvitationDialog */
+  async function invite(openInvitationDialog) {
     isSent = false;
-    isSent = Boolean(await invite([id], unit));
+    isSent = Boolean(await openInvitationDialog([id], unit));
     rerender();
-  };
-  // This dialog hides the page's toast, so it says itself that the invitation was sent.
+  }
+
+  // The person's dialog hides the page's toast, so it says itself that the invitation was sent.
   return () => html`<div>
     <div class="buttons">
-      ${scopes.includes("training:offer") ? button(t("invite.title.course"), open(inviteToCourse)) : nothing}
-      ${button(t("invite.title.activity"), open(inviteToActivity))}
+      ${mayOfferCourses ? button(t("invite.title.course"), () => invite(inviteToCourse)) : nothing}
+      ${button(t("invite.title.activity"), () => invite(inviteToActivity))}
     </div>
     <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
 }
 
 /**
- * Returns undefined if the name cannot be read. The history then says only that there is a mentor.
+ * Returns undefined if the name cannot be fetched. The history then says only that there is a mentor.
+ *
  * @param {Person} person
  */
 async function fetchMentorName({ id, member }) {
-  const mentors = await fetchMentors(id).catch(() => []);
-  return mentors.find((mentor) => mentor.member_id === member?.mentorship?.mentor_id)?.contact?.name ?? undefined;
+  const possibleMentors = await fetchMentors(id).catch(() => []);
+  const mentor = possibleMentors.find(({ member_id }) => member_id === member?.mentorship?.mentor_id);
+  return mentor?.contact?.name ?? undefined;
+}
+
+/**
+ * Anybody can fill in a public form, so a prospect who has done so may be spam. Only such a prospect has wishes.
+ *
+ * @param {Person} person
+ * @param {() => unknown} onDiscard
+ */
+function renderSpamButton({ prospect }, onDiscard) {
+  if (!prospect?.wishes.length) return nothing;
+  return html`<div>${button(t("calls.spam_one"), onDiscard, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>`;
 }
 
 /**
  * @param {Person} person
  * @param {Session} session
  */
-export async function openPerson(person, { subject: caller, scopes }) {
+export async function openPerson(person, { subject: officerId, scopes }) {
   const { member, prospect } = person;
+  const canRecordCall = !member?.left && !prospect?.declined;
   const renderInvitationButtons = createInvitationsView(person, scopes);
-  const callForm = new CallForm(person, caller);
+  const callForm = new CallForm(person, officerId);
   /** @type {string | undefined} */
   let mentorName;
   if (member?.mentorship) {
@@ -167,36 +215,41 @@ export async function openPerson(person, { subject: caller, scopes }) {
     });
   }
   await openDialog(contactName(person), (close) => {
-    const remove = (/** @type {Recorded} */ recorded) => close().then(() => removeRecorded(person, recorded));
-    const discardAsSpam = () => close().then(() => discard([person]));
+    /** @param {HistoryItem} item */
+    const closeAndRemove = (item) => close().then(() => removeHistoryItem(person, item));
+    const closeAndDiscard = () => close().then(() => discardAsSpam([person]));
+    const history = listHistory(person, officerId, mentorName);
     return html`
-      ${renderWarnings(person)} ${renderDetails(person)} ${renderInvitationButtons()} ${renderHistory(recordedAbout(person, caller, mentorName), remove)}
-      ${member?.left || prospect?.declined ? nothing : callForm.form.render(close)}
-      ${prospect?.wishes.length ? html`<div>${button(t("calls.spam_one"), discardAsSpam, { variant: "tertiary", icon: "trash", isDestructive: true })}</div>` : nothing}`;
+      ${renderWarnings(person)} ${renderDetails(person)} ${renderInvitationButtons()} ${renderHistory(history, closeAndRemove)}
+      ${canRecordCall ? callForm.form.render(close) : nothing}
+      ${renderSpamButton(person, closeAndDiscard)}`;
   });
-  // A request failed, and the officer closed the dialog without trying again.
-  if (callForm.isHalfSaved)
-    await refetchAndShowToast({
-      successMessage: t("calls.saved_partly", { name: contactName(person) }),
-      rowId: person.id,
-      undo: callForm.undo,
-    });
+  // The form saves the call, the task, the mentor and so on in a request each. If a later one failed, and the officer
+  // closed the dialog without trying again, they must learn that the earlier ones were saved.
+  if (callForm.isHalfSaved) {
+    const successMessage = t("calls.saved_partly", { name: contactName(person) });
+    await refetchAndShowToast({ successMessage, rowId: person.id, undo: callForm.undo });
+  }
 }
 
 /**
- * Discards requests that are spam. Nothing of them is kept, so it asks first.
- * @param {Person[]} people
+ * Deletes all that these prospects have sent through the public forms. That cannot be undone, so it asks first.
+ *
+ * @param {Person[]} prospects
  */
-export async function discard(people) {
-  const count = people.length;
-  const title = t("calls.spam_question", { count });
-  await confirmAndMutate(
-    { title, message: t("calls.spam_consequence"), confirmLabel: t("calls.spam_one") },
-    async () => {
-      for (const { id } of people) {
-        await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
-      }
-      return { successMessage: t("calls.spam_done", { count }), rowId: count === 1 ? people[0]?.id : undefined };
-    },
-  );
+export async function discardAsSpam(prospects) {
+  const count = prospects.length;
+  const question = {
+    title: t("calls.spam_question", { count }),
+    message: t("calls.spam_consequence"),
+    confirmLabel: t("calls.spam_one"),
+  };
+  await confirmAndMutate(question, async () => {
+    for (const { id } of prospects) {
+      await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
+    }
+    // If a single row has changed, a long list need not return to its first page.
+    const rowId = count === 1 ? prospects[0]?.id : undefined;
+    return { successMessage: t("calls.spam_done", { count }), rowId };
+  });
 }

@@ -13,7 +13,7 @@ export const isAboveBranches = ({ kind }) => kind === "party" || kind === "distr
  * The list that opens first. Above the branches, it leaves out the calls that others make.
  * @param {Unit} unit
  */
-export const firstList = (unit) => (isAboveBranches(unit) ? "own" : "all");
+export const defaultList = (unit) => (isAboveBranches(unit) ? "own" : "all");
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await fetchCallCounts(unit))[firstList(unit)];
+export const count = async (unit) => (await fetchCallCounts(unit))[defaultList(unit)];

@@ -20,7 +20,7 @@ const MAX_AGE_DAYS = 90;
 const SOURCES = /** @type {const} */ (["conversation", "activity", "union"]);
 
 /** @type {(id: string, unit: string, values: Values) => Promise<Membership["ProspectResponse"]>} */
-function register(id, unit, values) {
+function registerProspect(id, unit, values) {
   const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
   if (!person.phone && !person.email) throw new ValidationError({ phone: t("paper_list.no_contact") });
   if (!values.isChecked("consent")) throw new ValidationError({ consent: t("paper_list.no_consent") });
@@ -29,9 +29,9 @@ function register(id, unit, values) {
   return post("/membership/prospects", { body: { id, unit, source, consent_at, ...person } });
 }
 
-/** @param {Unit} top */
-export async function enterPaperList(top) {
-  const unit = isAboveBranches(top) ? await pickUnit(t("paper_list.where"), top) : top;
+/** @param {Unit} shownUnit */
+export async function openPaperListForm(shownUnit) {
+  const unit = isAboveBranches(shownUnit) ? await pickUnit(t("paper_list.where"), shownUnit) : shownUnit;
   if (!unit) return;
   const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
   const day = { type: "date", value: today(), min: addDays(today(), -MAX_AGE_DAYS), max: today() };
@@ -60,7 +60,7 @@ export async function enterPaperList(top) {
         ${fields.input("consent_at", t("paper_list.day"), day)} ${fields.select("source", t("paper_list.source"), sources)}
       </div>`,
     save: async (values) => {
-      const prospect = await register(id, unit.code, values);
+      const prospect = await registerProspect(id, unit.code, values);
       status = t(prospect.id === id ? "paper_list.done" : "paper_list.known", { name: values.text("name") });
       id = newId();
       rerender();

@@ -42,7 +42,7 @@ export class Search {
     rerender();
   }
 
-  box() {
+  renderBox() {
     const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
       event.preventDefault();
       this.#find(String(new FormData(event.target).get("text")));
@@ -61,7 +61,7 @@ export class Search {
   }
 
   /** @param {Table<Person>} table */
-  results(table) {
+  renderResults(table) {
     return renderResource(this.found, (found) => {
       if (!found) return emptyState(t("calls.search_short"));
       const more = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;

@@ -4,7 +4,7 @@ import { get } from "../../api/client.js";
 import { CALL_PURPOSES, COLUMNS, contactName } from "../../features/calls/cells.js";
 /** @import { Unit } from "../../types.js" */
 /** @import { Person } from "../../features/calls/cells.js" */
-import { discard } from "../../features/calls/person.js";
+import { discardAsSpam } from "../../features/calls/person.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState, page } from "../../ui/layout.js";
 import { rerender } from "../../ui/render.js";
@@ -27,15 +27,15 @@ function renderToolbar(selected, people) {
   const label = t("calls.spam_selected", { count: spam.length });
   return html`<div class="toolbar">
     ${button(t("calls.spam_select_all"), selectAll)}
-    ${spam.length ? button(label, () => discard(spam), { variant: "primary", isDestructive: true, icon: "trash" }) : nothing}
+    ${spam.length ? button(label, () => discardAsSpam(spam), { variant: "primary", isDestructive: true, icon: "trash" }) : nothing}
   </div>`;
 }
 
 /**
  * @param {Unit} unit
- * @param {import("../../ui/table.js").Column<Person>[]} who The columns that say who a person is.
+ * @param {import("../../ui/table.js").Column<Person>[]} identityColumns The columns that say who a person is.
  */
-export function createSpamScreen(unit, who) {
+export function createSpamScreen(unit, identityColumns) {
   const counts = createResource(() => fetchCallCounts(unit));
   const requests = createPagedResource((cursor) =>
     get("/membership/call-list", {
@@ -46,7 +46,7 @@ export function createSpamScreen(unit, who) {
   const table = new Table({
     label: t("calls.spam"),
     key: (/** @type {Person} */ person) => person.id,
-    columns: [...who, COLUMNS.contact, COLUMNS.wishes, COLUMNS.since],
+    columns: [...identityColumns, COLUMNS.contact, COLUMNS.wishes, COLUMNS.since],
     empty: emptyState(t("calls.spam_empty")),
     checkboxLabel: contactName,
   });

@@ -43,16 +43,17 @@ async function decide({ id, applicant, unit_name }, decision) {
  * @param {Application} application
  */
 function renderNameCell({ applicant }) {
-  const known = applicant?.known;
-  const match =
-    known && html`<a href=${buildUrl(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
-  const likely = applicant?.likely.map(({ member_id, reasons }) => {
+  const knownMember = applicant?.known;
+  const knownMemberLink =
+    knownMember &&
+    html`<a href=${buildUrl(`/members/${knownMember.member_id}`)}>${t(`applications.${knownMember.relation}`)}</a>`;
+  const likelyMemberLinks = applicant?.likely.map(({ member_id, reasons }) => {
     const shared = reasons.map((reason) => t(`duplicates.${reason}`)).join(", ");
     const link = html`<a href=${buildUrl(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
     return html`<small class="detail">${link}: ${shared}</small>`;
   });
   return html`<b>${applicant?.name}</b>
-    ${match ? html`<small class="detail">${match}</small>` : nothing}${likely}`;
+    ${knownMemberLink ? html`<small class="detail">${knownMemberLink}</small>` : nothing}${likelyMemberLinks}`;
 }
 
 /** @param {Application} application */
@@ -92,6 +93,6 @@ export default function applications({ unit }) {
   });
   const heading = { title: t("calls.title"), menuItems: [renderPosterButton(unit)] };
   const renderList = () => renderResource(waiting, ({ items, loadMore }) => table.render(items, { total, loadMore }));
-  const kept = html`<p class="soft">${t("applications.kept")}</p>`;
-  return () => page(heading, html`${card({ title: t("applications.waiting") }, renderList())}${kept}`);
+  const retentionNote = html`<p class="soft">${t("applications.kept")}</p>`;
+  return () => page(heading, html`${card({ title: t("applications.waiting") }, renderList())}${retentionNote}`);
 }

@@ -88,11 +88,11 @@ function addLanguageToLinks() {
 
 afterUpdate.push(enableSubmitButtons, addLanguageToLinks);
 
-/** Shows the message that the application has left for this page, which tells a member that they have left the party. */
-function showCarriedNotice() {
-  const notice = attempt(() => sessionStorage.getItem("notice"));
-  updateValues({ notice });
-  attempt(() => sessionStorage.removeItem("notice"));
+/** Shows the message that `navigateWithToast` has stored for this page, which tells a member that they have left the party. */
+function showCarriedToast() {
+  const toast = attempt(() => sessionStorage.getItem("toast"));
+  updateValues({ toast });
+  attempt(() => sessionStorage.removeItem("toast"));
 }
 
 /** @param {MouseEvent} event */
@@ -118,7 +118,7 @@ function start() {
   });
   storeReferrer();
   showVisitor();
-  showCarriedNotice();
+  showCarriedToast();
   // The visitor may have signed up for this activity already, or be about to confirm a form with a mailed code.
   resumeSignup();
   resumeConfirming();

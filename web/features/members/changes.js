@@ -36,13 +36,13 @@ function renderActorCell({ actor, who }) {
 
 /**
  * Starts to load a log, and returns its view, with a switch for the everyday changes.
- * @param {{label: string, none: string, describe: (entry: Entry) => Content}} words
- * @param {(query: {limit: number, cursor: string | undefined, routine: boolean}) => Promise<{items: Entry[], next: string | null}>} read
+ * @param {{label: string, none: string, describe: (entry: Entry) => Content}} options
+ * @param {(query: {limit: number, cursor: string | undefined, routine: boolean}) => Promise<{items: Entry[], next: string | null}>} fetchPage
  */
-export function createChangeLogView({ label, none, describe }, read) {
+export function createChangeLogView({ label, none, describe }, fetchPage) {
   let wantsRoutine = false;
   let isOn = false;
-  const entries = createPagedResource((cursor) => read({ limit: 50, cursor, routine: wantsRoutine }));
+  const entries = createPagedResource((cursor) => fetchPage({ limit: 50, cursor, routine: wantsRoutine }));
   /** @type {Table<Entry>} */
   const table = new Table({
     label,

@@ -1,10 +1,19 @@
 /**
- * Turns the JSON export of all data about a person into one HTML file that they can read and print, offline.
+ * Turns the JSON export of all data about one person into an HTML file that they can read and print, offline.
  *
- * The export has lists of rows, such as `roles: [...]`. Membership's lists are at its top level, and each other service's
- * are in an object, such as `training: { ... }`. A service becomes a chapter, and a list becomes a table.
+ * The person is a party member, or a prospect, who is thinking of joining. Several backend services store data about
+ * them. The membership service's lists are at the top level of the export, and each other service has an object:
+ *
+ *     member: { ... }                  (or `prospect`) becomes the opening table of facts
+ *     roles: [ ...rows ]               becomes a table in the chapter "membership"
+ *     training: { offers: [ ... ] }    becomes the chapter "training", with a table for each list
+ *     unit_names: { 1280: "Malmö" }    has the name of each unit (part of the party) whose code is in the export
+ *
+ * The rows have no fixed schema, so a value is formatted by what it looks like, or by the name of its field.
+ * `programme` is the party's configuration, which has its languages and some of its translations.
  */
 
+/** @import { Language } from "../../texts/programme.js" */
 import { changeFor, labelFor, loadLanguage, titleFor, wordFor } from "../../texts/export/index.js";
 import { formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
@@ -12,26 +21,31 @@ import { programme, publicPaths } from "../../texts/programme.js";
 
 /** @typedef {Record<string, unknown>} Row */
 /**
- * `units` has the units' names by code.
- * @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader
+ * What is needed to format a value.
+ *
+ * @typedef {object} Context
+ * @property {Language} language The document's language.
+ * @property {Record<string, string>} unitNames By unit code.
  */
 
 const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:60rem;margin:2rem auto;padding:0 1rem}
 h2{margin-top:2.5rem;border-bottom:2px solid}h3{margin-bottom:.25rem}table{border-collapse:collapse;width:100%}
 th,td{text-align:left;vertical-align:top;padding:.3rem .8rem .3rem 0;border-bottom:1px solid #ccd}
 th{font-size:.85rem;color:#4b5563}th[scope=row]{width:35%}`;
+const PRODUCT_NAME = "Samtal";
 const MAX_COLUMNS = 7;
-const ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
-/** The fields whose values are words from fixed lists. What people wrote is never translated. */
-const WITH_WORDS =
+/** The fields whose values come from fixed lists, and are therefore translated. What people wrote is never translated. */
+const ENUM_FIELD =
   /^(answer|arena|as|choice|gender|kind|departure_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|what|wish)$/;
 /**
- * The fields whose words the programme translates.
+ * The programme's translations by field, value and language. For example, `interests.skola.en` is "schools".
+ *
  * @type {Record<string, typeof programme.topics>}
  */
-const NAMED_BY_PROGRAMME = {
+const PROGRAMME_TRANSLATIONS = {
   interests: programme.topics,
   topic: programme.topics,
   topics: programme.topics,
@@ -43,132 +57,185 @@ const NAMED_BY_PROGRAMME = {
  * @param {unknown} value
  * @returns {value is Row}
  */
-const isRow = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** @param {string} text */
-const escaped = (text) => text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
-
-/** @type {(name: string, content: string | string[], attributes?: string) => string} */
-const tag = (name, content, attributes = "") => `<${name}${attributes}>${[content].flat().join("")}</${name}>`;
+const escapeHtml = (text) => text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /**
- * Returns a value as plain text. Ids and revisions say nothing to a reader, so only the JSON has them.
- * @type {(reader: Reader, field: string, value: unknown) => string}
+ * @param {string} name
+ * @param {string | string[]} content HTML, which the caller has escaped.
+ * @param {string} attributes With a leading space.
  */
-function describe(reader, field, value) {
-  if (value === null || value === undefined || field === "event_revision") return "";
-  if (Array.isArray(value))
-    return value
-      .map((element) => describe(reader, field, element))
-      .filter(Boolean)
-      .join(", ");
-  if (isRow(value)) {
-    return pairs(reader, value)
-      .map(([label, text]) => `${label}: ${text}`)
-      .join("; ");
-  }
-  if (typeof value === "boolean") return wordFor(String(value), reader.language) ?? "";
-  return describeText(reader, field, String(value));
+const element = (name, content, attributes = "") => `<${name}${attributes}>${[content].flat().join("")}</${name}>`;
+
+/**
+ * @param {Context} context
+ * @param {string} day
+ */
+const formatDayIn = ({ language }, day) => formatDate(day, { dateStyle: "medium" }, programme.locales[language]);
+
+/**
+ * Formats a single string or number. An id says nothing to a person, so it gives "".
+ *
+ * @param {Context} context
+ * @param {string} field
+ * @param {string} text
+ */
+function formatScalar(context, field, text) {
+  const { language, unitNames } = context;
+  const locale = programme.locales[language];
+  if (UUID.test(text)) return "";
+  // The version of the privacy notice that the person was shown gets the URL at which they can read it again.
+  if (field.endsWith("notice_version")) return `${text} (${location.origin}${publicPaths.privacy}?version=${text})`;
+  if (field === "language") return languageName(text, locale);
+  // In a log, `who` read or changed the data. A value such as "service:mail" is one of this product's own services.
+  if (field === "who" && text.startsWith("service:")) return PRODUCT_NAME;
+  if (DAY.test(text)) return formatDayIn(context, text);
+  if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, locale);
+  // `identified_by` is the code of the unit that entered the member's details.
+  if (field.endsWith("unit") || field === "identified_by") return unitNames[text] ?? text;
+  // In a log, `operation` is an API operation such as "transfer_member", and `effect` is what it did to the membership.
+  if (field === "operation" || field === "effect") return changeFor(text, language);
+  const builtInTranslation = ENUM_FIELD.test(field) ? wordFor(text, language) : null;
+  const programmeTranslation = PROGRAMME_TRANSLATIONS[field]?.[text]?.[language];
+  return builtInTranslation || programmeTranslation || text;
 }
 
 /**
- * Words a single value, by its form or by its field's name.
- * @type {(reader: Reader, field: string, text: string) => string}
+ * Formats any JSON value as plain text. Returns "" if there is nothing to show.
+ *
+ * @param {Context} context
+ * @param {string} field
+ * @param {unknown} value
+ * @returns {string}
  */
-function describeText({ language, units }, field, text) {
-  const region = programme.locales[language];
-  if (ID.test(text)) return "";
-  if (field.endsWith("notice_version")) return `${text} (${location.origin}${publicPaths.privacy}?version=${text})`;
-  if (field === "language") return languageName(text, region);
-  if (field === "who" && text.startsWith("service:")) return "Samtal";
-  if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
-  if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
-  if (field.endsWith("unit") || field === "identified_by") return units[text] ?? text;
-  if (field === "operation" || field === "effect") return changeFor(text, language);
-  const named = NAMED_BY_PROGRAMME[field]?.[text]?.[language];
-  const word = WITH_WORDS.test(field) ? wordFor(text, language) : null;
-  return word || named || text;
+function formatValue(context, field, value) {
+  if (value === null || value === undefined) return "";
+  if (field === "event_revision") return ""; // An internal counter, which says nothing to a person.
+  if (Array.isArray(value)) {
+    const texts = value.map((item) => formatValue(context, field, item));
+    return texts.filter(Boolean).join(", ");
+  }
+  if (isObject(value)) {
+    const texts = factsOf(context, value).map(({ label, text }) => `${label}: ${text}`);
+    return texts.join("; ");
+  }
+  if (typeof value === "boolean") return wordFor(String(value), context.language) ?? "";
+  return formatScalar(context, field, String(value));
 }
 
 /**
  * Returns the label and the text of each field that has something to show.
- * @type {(reader: Reader, row: Row) => [string, string][]}
+ *
+ * @param {Context} context
+ * @param {Row} row
+ * @returns {{label: string, text: string}[]}
  */
-const pairs = (reader, row) =>
-  Object.entries(row).flatMap(([field, value]) => {
-    const text = field === "unit_name" ? "" : describe(reader, field, value);
-    return text ? [[labelFor(field, reader.language), text]] : [];
-  });
+function factsOf(context, row) {
+  const facts = [];
+  for (const [field, value] of Object.entries(row)) {
+    if (field === "unit_name") continue; // It would repeat the field `unit`, whose code is shown as a name.
+    const text = formatValue(context, field, value);
+    if (text) facts.push({ label: labelFor(field, context.language), text });
+  }
+  return facts;
+}
 
 /**
- * Moves the fields that are nested in `personal`, such as the name, to the front of the row.
+ * Returns a row as the document shows it. The fields that are nested in `personal`, such as the name, move to the front.
+ *
  * @param {Row} row
  * @returns {Row}
  */
-function flattened({ personal, ...others }) {
-  // The mail service states its purpose in English, for operators, so the document leaves it out.
-  const purpose = others.what === "mail" ? { purpose: null } : {};
-  return { ...(isRow(personal) ? personal : {}), ...others, ...purpose };
-}
-
-/** @type {(reader: Reader, row: Row) => string} */
-const factTable = (reader, row) =>
-  tag(
-    "table",
-    pairs(reader, row).map(([label, text]) =>
-      tag("tr", [tag("th", escaped(label), ' scope="row"'), tag("td", escaped(text))]),
-    ),
-  );
-
-/** @type {(reader: Reader, rows: Row[]) => string} */
-function listTable(reader, rows) {
-  const fields = [...new Set(rows.flatMap(Object.keys))].filter((field) =>
-    rows.some((row) => describe(reader, field, row[field])),
-  );
-  if (fields.length > MAX_COLUMNS) return rows.map((row) => factTable(reader, row)).join("<br>");
-  const head = fields.map((field) => tag("th", escaped(labelFor(field, reader.language)), ' scope="col"'));
-  const body = rows.map((row) => fields.map((field) => tag("td", escaped(describe(reader, field, row[field])))));
-  return tag(
-    "table",
-    [head, ...body].map((cells) => tag("tr", cells)),
-  );
-}
-
-/** @type {(reader: Reader, name: string, sections: Row) => string} */
-function chapter(reader, name, sections) {
-  const parts = Object.entries(sections).flatMap(([section, rows]) =>
-    Array.isArray(rows) && rows.length
-      ? [tag("h3", escaped(titleFor(section, reader.language))), listTable(reader, rows.map(flattened))]
-      : [],
-  );
-  const content = parts.length ? parts : [tag("p", titleFor("nothing", reader.language))];
-  return [tag("h2", escaped(titleFor(name, reader.language))), ...content].join("\n");
+function prepareRow({ personal, ...otherFields }) {
+  const personalFields = isObject(personal) ? personal : {};
+  const row = { ...personalFields, ...otherFields };
+  // The log of who has read the person's details gives each reading's purpose. The mail service states its purpose in
+  // English, for the system's operators, so the document leaves it out.
+  const isReadingForMail = otherFields.what === "mail";
+  if (isReadingForMail) row.purpose = null;
+  return row;
 }
 
 /**
- * Returns the document, in the person's own language if the register has one.
- * @param {{member?: Row, prospect?: Row, unit_names: Record<string, string>}} data
+ * Renders one row as a table with a line for each field.
+ *
+ * @param {Context} context
+ * @param {Row} row
+ */
+function renderFactTable(context, row) {
+  const lines = factsOf(context, row).map(({ label, text }) => {
+    const header = element("th", escapeHtml(label), ' scope="row"');
+    return element("tr", [header, element("td", escapeHtml(text))]);
+  });
+  return element("table", lines);
+}
+
+/**
+ * Renders rows as one table with a column for each field. If that would be too wide, each row gets its own table.
+ *
+ * @param {Context} context
+ * @param {Row[]} rows
+ */
+function renderList(context, rows) {
+  const allFields = [...new Set(rows.flatMap(Object.keys))];
+  const fields = allFields.filter((field) => rows.some((row) => formatValue(context, field, row[field])));
+  if (fields.length > MAX_COLUMNS) return rows.map((row) => renderFactTable(context, row)).join("<br>");
+  const headers = fields.map((field) => element("th", escapeHtml(labelFor(field, context.language)), ' scope="col"'));
+  const lines = [element("tr", headers)];
+  for (const row of rows) {
+    const cells = fields.map((field) => element("td", escapeHtml(formatValue(context, field, row[field]))));
+    lines.push(element("tr", cells));
+  }
+  return element("table", lines);
+}
+
+/**
+ * @param {Context} context
+ * @param {string} service
+ * @param {Row} lists By name. An empty list is skipped, and so is a value that is not a list.
+ */
+function renderChapter(context, service, lists) {
+  const { language } = context;
+  const content = [];
+  for (const [listName, rows] of Object.entries(lists)) {
+    if (!Array.isArray(rows) || !rows.length) continue;
+    content.push(element("h3", escapeHtml(titleFor(listName, language))));
+    content.push(renderList(context, rows.map(prepareRow)));
+  }
+  if (!content.length) content.push(element("p", titleFor("nothing", language)));
+  const heading = element("h2", escapeHtml(titleFor(service, language)));
+  return [heading, ...content].join("\n");
+}
+
+/**
+ * Returns the HTML document. It is in the person's own language if that is known, and otherwise in the page's.
+ *
+ * @param {{member?: Row, prospect?: Row, unit_names: Record<string, string>}} data The JSON export.
  */
 export async function readableExport({ member, prospect, unit_names, ...sections }) {
-  const person = flattened(member ?? prospect ?? {});
+  const person = prepareRow(member ?? prospect ?? {});
   const language = programme.languages.find((languageCode) => languageCode === person.language) ?? pageLanguage;
   await loadLanguage(language);
-  /** @type {Reader} */
-  const reader = { language, units: unit_names };
+  /** @type {Context} */
+  const context = { language, unitNames: unit_names };
   const title = titleFor("document", language);
-  const head = [
+  const head = element("head", [
     '<meta charset="utf-8"><meta name="viewport" content="width=device-width">',
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
-    tag("title", title),
-    tag("style", STYLE),
+    element("title", title),
+    element("style", STYLE),
+  ]);
+  const content = [
+    element("h1", title),
+    element("p", `${formatDayIn(context, today())}. ${titleFor("preface", language)}`),
+    renderFactTable(context, person),
+    renderChapter(context, "membership", sections),
   ];
-  const body = [
-    tag("h1", title),
-    tag("p", `${describe(reader, "on", today())}. ${titleFor("preface", language)}`),
-    factTable(reader, person),
-    // `chapter` takes only the lists, which here are membership's. The objects are the other services.
-    chapter(reader, "membership", sections),
-    ...Object.entries(sections).map(([service, lists]) => (isRow(lists) ? chapter(reader, service, lists) : "")),
-  ];
-  return `<!doctype html>${tag("html", [tag("head", head), tag("body", tag("main", body))], ` lang="${language}"`)}`;
+  for (const [service, lists] of Object.entries(sections)) {
+    if (isObject(lists)) content.push(renderChapter(context, service, lists));
+  }
+  const body = element("body", element("main", content));
+  return `<!doctype html>${element("html", [head, body], ` lang="${language}"`)}`;
 }

@@ -24,13 +24,13 @@ import { MessageFields } from "../mail/message_fields.js";
 const MAX_RADIO_BUTTONS = 6;
 
 /**
- * Returns the unit's own activities, if the user may read them, and the open activities around the unit.
+ * Returns the unit's own activities, if the user may read them, and the public activities around the unit.
  * @param {string} unit
  * @returns {Promise<Occasion[]>}
  */
 async function fetchActivities(unit) {
   const query = /** @type {const} */ ({ unit, stage: "upcoming", own: true });
-  const [own, open] = await Promise.all([
+  const [own, publicActivities] = await Promise.all([
     getAll("/campaign/activities", { query }).catch((error) => {
       if (hasErrorCode(error, "forbidden")) return [];
       throw error;
@@ -38,7 +38,7 @@ async function fetchActivities(unit) {
     getAll("/campaign/activities/open", { query: { unit }, token: null }),
   ]);
   const ownIds = new Set(own.map(({ id }) => id));
-  const others = open
+  const others = publicActivities
     .filter(({ id }) => !ownIds.has(id))
     .map((activity) => ({ ...activity, unit_name: activity.organiser?.name }));
   return [...own.filter((activity) => !activity.board_only), ...others].map(
@@ -55,7 +55,7 @@ async function fetchActivities(unit) {
  * @param {string} unit
  * @returns {Promise<Occasion[]>}
  */
-async function fetchSessions(unit) {
+async function fetchCourseSessions(unit) {
   const sessions = await getAll("/training/upcoming-sessions", { query: { unit } });
   return sessions.map((session) => ({
     id: session.id,
@@ -84,15 +84,17 @@ function occasionField(fields, label, occasions) {
 /**
  * @param {"activity" | "course"} kind
  * @param {Invited} invited
- * @param {Pick<Unit, "code"> | string} within
+ * @param {Pick<Unit, "code"> | string} unitOrCode
  */
-function invite(kind, invited, within) {
-  const unit = typeof within === "string" ? within : within.code;
+function invite(kind, invited, unitOrCode) {
+  const unit = typeof unitOrCode === "string" ? unitOrCode : unitOrCode.code;
   const { selection, count } = Array.isArray(invited)
     ? { selection: { member_ids: invited }, count: invited.length }
     : invited;
-  const occasions = createStaticResource(() => (kind === "activity" ? fetchActivities(unit) : fetchSessions(unit)));
-  const id = newId();
+  const occasions = createStaticResource(() =>
+    kind === "activity" ? fetchActivities(unit) : fetchCourseSessions(unit),
+  );
+  const messageId = newId();
   const message = new MessageFields(unit);
   let isSent = false;
   const form = new Form({
@@ -102,7 +104,7 @@ function invite(kind, invited, within) {
       ${message.render(fields)}
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
-      await message.invite({ id, unit, kind, about_id: values.text("about_id"), ...selection });
+      await message.invite({ id: messageId, unit, kind, about_id: values.text("about_id"), ...selection });
       isSent = true;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
       return { successMessage: message.describeSending(t("invite.done")), rowId };

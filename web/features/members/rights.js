@@ -16,14 +16,14 @@ import { readableExport } from "./export.js";
 
 /**
  * Asks for the format, and saves the file. Its name has no name in it, since browsers list their downloads.
- * @param {string} about
- * @param {() => Promise<Parameters<typeof readableExport>[0]>} read
+ * @param {string} description
+ * @param {() => Promise<Parameters<typeof readableExport>[0]>} fetchData
  */
-async function saveExport(about, read) {
+async function saveExport(description, fetchData) {
   const format = await openDialog(
     t("rights.export"),
     (close) => html`
-      <p>${about}</p>
+      <p>${description}</p>
       <div class="buttons">
         ${button(t("rights.readable"), () => close("html"), { variant: "primary", icon: "download" })}
         ${button(t("rights.json"), () => close("json"))}
@@ -31,7 +31,7 @@ async function saveExport(about, read) {
   );
   if (!format) return;
   try {
-    const data = await read();
+    const data = await fetchData();
     const text = format === "html" ? await readableExport(data) : JSON.stringify(data, null, 2);
     const type = format === "html" ? "text/html" : "application/json";
     saveFile(new Blob([text], { type }), `${t("rights.file")}-${today()}.${format}`);

@@ -60,11 +60,11 @@ class Editor {
   async #readLogo(fields) {
     const file = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("logo"))).files?.[0];
     const logo = file ? await shrink(file) : this.stored.logo;
-    const isRead = !file || logo !== null;
-    if (isRead) fields.errors.delete("logo");
+    const isValid = !file || logo !== null;
+    if (isValid) fields.errors.delete("logo");
     else fields.setErrors({ logo: t("settings.logo_invalid") });
     this.#change({ logo: logo ?? this.stored.logo });
-    return isRead;
+    return isValid;
   }
 
   /** @param {Fields} fields */
@@ -75,7 +75,7 @@ class Editor {
       this.#logoReading = Promise.resolve(true);
       this.#change({ logo: null });
     };
-    const logo = fields.input("logo", t("settings.logo"), {
+    const logoField = fields.input("logo", t("settings.logo"), {
       type: "file",
       accept: LOGO_TYPES.join(),
       isOptional: true,
@@ -100,7 +100,7 @@ class Editor {
         hint: t("settings.colour_hint"),
         onChange: (colour) => this.#change({ colour }),
       })}
-      ${keyed(this.#logoRemovals, logo)}
+      ${keyed(this.#logoRemovals, logoField)}
       ${this.draft.logo ? html`<div>${button(t("settings.remove_logo"), removeLogo, { variant: "tertiary", icon: "trash" })}</div>` : nothing}`;
   }
 
@@ -131,7 +131,7 @@ export function createBrandCards() {
     return new Editor(stored);
   });
   /** @param {Editor} current */
-  const view = (current) => html`<div class="split settings">
+  const renderEditor = (current) => html`<div class="split settings">
     ${card({ title: t("settings.brand") }, keyed(current, current.form.render()))}${renderPreview(current.draft)}</div>`;
-  return () => renderResource(editor, view);
+  return () => renderResource(editor, renderEditor);
 }

@@ -1,7 +1,18 @@
-/** The other systems that may call Samtal: what each may do, and when it last did. */
+/**
+ * The settings tab on which a chair of the party manages "connections": external systems that may call this
+ * application's API, such as the party's billing system. Each connection has a card.
+ *
+ * A connection signs in with its `name` and a secret. Its `scopes` are its permissions, and apply to one `unit`, which is
+ * the whole party or a part of it. It can also have a webhook, a URL to which events are sent.
+ *
+ * A connection's owner is the chair who last saw its secret. If the owner stops being a chair, the connection is
+ * suspended, because they may still know the secret. Another chair takes it over by generating a new secret.
+ *
+ * The operator, who hosts the installation, can also create connections, and can give them scopes that a chair cannot.
+ */
 
 /** @import { Unit } from "../../types.js" */
-/** @import { Names } from "./owners.js" */
+/** @import { OwnerNames } from "./owners.js" */
 /** @import { Connection } from "./connection_forms.js" */
 import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
@@ -21,68 +32,115 @@ import {
 } from "./connection_forms.js";
 import { fetchOwnerNames, ownerOf, renderSuspensionNotice } from "./owners.js";
 import { t } from "./texts/index.js";
-import { renderWebhookPart } from "./webhooks.js";
+import { renderWebhookSection } from "./webhooks.js";
+
+/** @typedef {Access["WebhookResponse"]} Webhook */
+
+/**
+ * A chair can revoke such a connection, but cannot change it or get its secret.
+ *
+ * @param {Connection} connection
+ */
+const hasOperatorOnlyScope = ({ scopes }) => scopes.some((scope) => !GRANTABLE_SCOPES.includes(scope));
 
 /**
  * @param {Connection} connection
  * @param {Unit} party
- * @param {Access["WebhookResponse"] | undefined} webhook
- * @param {Names} ownerNames
  */
-function renderConnectionCard(connection, party, webhook, ownerNames) {
-  const { name, scopes, last_used_at, suspended_at } = connection;
-  // Only the operator can grant other scopes, and a chair can then only revoke the connection.
-  const isMadeByOperator = scopes.some((scope) => !GRANTABLE_SCOPES.includes(scope));
-  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
-  // A suspended connection is taken over by giving it a new secret, which makes the user its owner.
-  const renew = suspended_at
-    ? button(t("connections.take_over"), () => replaceSecret(connection), { ariaContext: name })
-    : button(t("connections.new_secret"), () => replaceSecret(connection), options);
-  const actions = html`
-    ${isMadeByOperator ? nothing : button(t("connections.change"), () => editConnection(connection, party), options)}
-    ${isMadeByOperator ? nothing : renew}
-    ${button(t("connections.revoke"), () => revoke(connection), { ...options, isDestructive: true })}`;
-  const ordered = [...scopes].sort((a, b) => GRANTABLE_SCOPES.indexOf(a) - GRANTABLE_SCOPES.indexOf(b));
-  const rights = html`<ul class="scopes">${ordered.map((scope) => html`<li>${describeScope(scope)}</li>`)}</ul>`;
-  return card(
-    { title: name, actions },
-    html`${renderSuspensionNotice(connection, t("connections.suspended"))}
-    ${descriptionList([
-      [t("connections.owner"), ownerOf(connection, ownerNames)],
-      [t("connections.may_short"), scopes.length ? rights : t("connections.no_scopes")],
-      [t("connections.unit"), connectionUnitName({ code: connection.unit, name: connection.unit_name })],
-      [t("connections.last_used"), last_used_at ? formatInstant(last_used_at) : t("connections.never_used")],
-      [t("connections.created_at"), formatDay(connection.created_at)],
-    ])}
-    ${isMadeByOperator ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}
-    ${webhook || connection.unit === PARTY ? renderWebhookPart(name, webhook, ownerNames) : nothing}`,
-  );
-}
-
-async function fetchConnections() {
-  const [all, webhooks] = await Promise.all([getAll("/access/connections", {}), get("/access/webhooks", {})]);
-  const ownerNames = await fetchOwnerNames([...all, ...webhooks.items]);
-  return { all, webhooks: webhooks.items, ownerNames };
+function renderButtons(connection, party) {
+  const ariaContext = connection.name; // Tells screen readers which connection a button is for.
+  const quiet = /** @type {const} */ ({ variant: "tertiary", ariaContext });
+  const revokeButton = button(t("connections.revoke"), () => revoke(connection), { ...quiet, isDestructive: true });
+  if (hasOperatorOnlyScope(connection)) return revokeButton;
+  const editButton = button(t("connections.change"), () => editConnection(connection, party), quiet);
+  const newSecretButton = connection.suspended_at
+    ? button(t("connections.take_over"), () => replaceSecret(connection), { ariaContext })
+    : button(t("connections.new_secret"), () => replaceSecret(connection), quiet);
+  return html`
+    ${editButton}
+    ${newSecretButton}
+    ${revokeButton}`;
 }
 
 /**
- * Starts to load the connections, and returns the function that renders their cards.
+ * Lists the scopes in the same order as the form in which they are chosen.
+ *
+ * @param {Connection} connection
+ */
+function renderScopes({ scopes }) {
+  if (!scopes.length) return t("connections.no_scopes");
+  const sortedScopes = [...scopes].sort((a, b) => GRANTABLE_SCOPES.indexOf(a) - GRANTABLE_SCOPES.indexOf(b));
+  return html`<ul class="scopes">${sortedScopes.map((scope) => html`<li>${describeScope(scope)}</li>`)}</ul>`;
+}
+
+/**
+ * @param {Connection} connection
  * @param {Unit} party
+ * @param {Webhook | undefined} webhook
+ * @param {OwnerNames} ownerNames
+ */
+function renderConnectionCard(connection, party, webhook, ownerNames) {
+  const { name, last_used_at } = connection;
+  const facts = descriptionList([
+    [t("connections.owner"), ownerOf(connection, ownerNames)],
+    [t("connections.may_short"), renderScopes(connection)],
+    [t("connections.unit"), connectionUnitName({ code: connection.unit, name: connection.unit_name })],
+    [t("connections.last_used"), last_used_at ? formatInstant(last_used_at) : t("connections.never_used")],
+    [t("connections.created_at"), formatDay(connection.created_at)],
+  ]);
+  const operatorNote = hasOperatorOnlyScope(connection)
+    ? html`<p class="soft">${t("connections.operators")}</p>`
+    : nothing;
+  // A webhook gets the events of all units, so it can be added only to a connection whose unit code is the whole party's.
+  const canAddWebhook = connection.unit === PARTY;
+  const webhookSection = webhook || canAddWebhook ? renderWebhookSection(name, webhook, ownerNames) : nothing;
+  return card(
+    { title: name, actions: renderButtons(connection, party) },
+    html`${renderSuspensionNotice(connection, t("connections.suspended"))}
+    ${facts}
+    ${operatorNote}
+    ${webhookSection}`,
+  );
+}
+
+async function fetchConnectionsAndWebhooks() {
+  const [connections, { items: webhooks }] = await Promise.all([
+    getAll("/access/connections", {}),
+    get("/access/webhooks", {}),
+  ]);
+  const ownerNames = await fetchOwnerNames([...connections, ...webhooks]);
+  return { connections, webhooks, ownerNames };
+}
+
+/**
+ * Renders the first card, which explains connections and has the button that adds one.
+ *
+ * @param {Unit} party
+ * @param {boolean} hasConnections
+ */
+function renderIntroductionCard(party, hasConnections) {
+  const addButton = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });
+  const explanation = html`<p class="soft">${t("connections.about")}
+    <a href=${buildUrl("/roles/log")}>${t("connections.log")}</a></p>`;
+  const emptyNote = hasConnections ? nothing : emptyState(t("connections.none"));
+  return card({ title: t("connections.title"), actions: addButton }, html`${explanation}${emptyNote}`);
+}
+
+/**
+ * Starts to load the connections, and returns the function that renders the cards.
+ *
+ * @param {Unit} party The top unit, below which the forms let the chair pick a connection's unit.
  */
 export function createConnectionCards(party) {
-  const connections = createResource(fetchConnections);
-  const add = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });
-  const about = html`<p class="soft">${t("connections.about")}
-    <a href=${buildUrl("/roles/log")}>${t("connections.log")}</a></p>`;
-  /** @param {Awaited<ReturnType<typeof fetchConnections>>} loaded */
-  function view({ all, webhooks, ownerNames }) {
-    const cards = all.map((connection) => {
-      const webhook = webhooks.find(({ name }) => name === connection.name);
-      return renderConnectionCard(connection, party, webhook, ownerNames);
+  const resource = createResource(fetchConnectionsAndWebhooks);
+  return () =>
+    renderResource(resource, ({ connections, webhooks, ownerNames }) => {
+      const connectionCards = connections.map((connection) => {
+        const webhook = webhooks.find(({ name }) => name === connection.name); // It has its connection's name.
+        return renderConnectionCard(connection, party, webhook, ownerNames);
+      });
+      return html`
+    ${renderIntroductionCard(party, connections.length > 0)}
+    ${connectionCards}`;
     });
-    return html`
-    ${card({ title: t("connections.title"), actions: add }, html`${about}${all.length ? nothing : emptyState(t("connections.none"))}`)}
-    ${cards}`;
-  }
-  return () => renderResource(connections, view);
 }

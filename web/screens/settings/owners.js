@@ -9,12 +9,12 @@ import { t } from "./texts/index.js";
 /** @typedef {{owner_id: string | null, suspended_at: string | null}} Owned */
 /**
  * The owners' names, by member id.
- * @typedef {Map<string, string>} Names
+ * @typedef {Map<string, string>} OwnerNames
  */
 
 /**
  * @param {Owned[]} owned
- * @returns {Promise<Names>}
+ * @returns {Promise<OwnerNames>}
  */
 export async function fetchOwnerNames(owned) {
   const members = [...new Set(owned.flatMap(({ owner_id }) => (owner_id ? [owner_id] : [])))];
@@ -26,7 +26,7 @@ export async function fetchOwnerNames(owned) {
 /**
  * An owner who was erased or merged has no name.
  * @param {Owned} owned
- * @param {Names} names
+ * @param {OwnerNames} names
  */
 export function ownerOf({ owner_id, suspended_at }, names) {
   if (!owner_id && !suspended_at) return t("connections.owner_operator");

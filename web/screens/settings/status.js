@@ -1,4 +1,4 @@
-/** Whether the installation is well, as the watcher last reported. */
+/** Whether the installation is healthy, as the watcher last reported. */
 
 import { get } from "../../api/client.js";
 import { ServiceUnavailableError, send } from "../../api/requests.js";
@@ -14,7 +14,7 @@ import { t } from "./texts/index.js";
 const INTERVAL_MS = 15_000;
 const COLOURS = /** @type {const} */ ({ well: "success", failing: "danger", unused: "neutral", unknown: "neutral" });
 
-/** Reads the watcher's report, which is in the database. If that fails while access is alive, the database is down. */
+/** Reads the watcher's report, which is in the database. If that fails while the access service is running, the database is down. */
 async function fetchStatus() {
   try {
     return await get("/access/status", {});
@@ -33,7 +33,7 @@ async function fetchStatus() {
 }
 
 /** @param {PartStatus} status */
-function describe({ name, state, time }, isDemo = false) {
+function describePart({ name, state, time }, isDemo = false) {
   if (state === "failing") return t(`status.${name}.failing`);
   if (state === "unused") {
     if (name === "database" || name === "services" || name === "disk") return null;
@@ -45,7 +45,7 @@ function describe({ name, state, time }, isDemo = false) {
 }
 
 /** @param {PartStatus} status */
-const renderRemedies = ({ problems }) =>
+const renderProblems = ({ problems }) =>
   problems.map(
     ({ check, text }) =>
       html`<span class="remedy">${t("status.for_operator")} <code lang="en">${check}: ${text}</code></span>`,
@@ -67,7 +67,7 @@ const failingFirst = (parts) => [
 ];
 
 /** @param {Status} status */
-const view = (status) =>
+const renderStatusCard = (status) =>
   card(
     { title: t("settings.tab.status") },
     html`${renderSummary(status)}
@@ -77,7 +77,7 @@ const view = (status) =>
           description:
             statusPart.state === "unknown"
               ? null
-              : html`${describe(statusPart, status.watcher === "demo")}${renderRemedies(statusPart)}`,
+              : html`${describePart(statusPart, status.watcher === "demo")}${renderProblems(statusPart)}`,
           trailing: tag(t(`status.state.${statusPart.state}`), COLOURS[statusPart.state]),
         })),
       )}
@@ -90,5 +90,5 @@ export function createStatusCard() {
   setInterval(() => {
     if (!document.hidden) status.refetch();
   }, INTERVAL_MS);
-  return () => renderResource(status, view);
+  return () => renderResource(status, renderStatusCard);
 }

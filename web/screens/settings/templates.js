@@ -15,8 +15,12 @@ import { rerender } from "../../ui/render.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { isTextKey, t } from "./texts/index.js";
 
-/** @param {string} name */
-const isUsable = (name) => name !== "introduction_link" || programme.obligations.digital_introduction;
+/**
+ * Whether a template's variable has a value in this programme.
+ *
+ * @param {string} name
+ */
+const isVariableInUse = (name) => name !== "introduction_link" || programme.obligations.digital_introduction;
 
 /** @typedef {Mail["TemplateResponse"]} Template */
 /** @typedef {"unknown" | "broken" | "forbidden" | "missing" | "empty" | "complicated"} FaultCode */
@@ -29,25 +33,25 @@ const translateFault = ({ code, line, name }) =>
   t(`templates.fault.${code}`, { line: String(line), name: `{{ ${name} }}` });
 
 /**
- * Raises a template's faults in the user's language, and any other error as it is.
+ * Throws a template's faults in the user's language, and any other error as it is.
  * @param {unknown} error
  * @returns {never}
  */
-function raiseTranslated(error) {
+function throwTranslated(error) {
   if (!(error instanceof ApiError && error.more.faults)) throw error;
   const faults = Object.entries(error.more.faults);
   throw new ValidationError(Object.fromEntries(faults.map(([field, fault]) => [field, translateFault(fault)])));
 }
 
 /** @param {Template} template */
-const placeOf = ({ kind, language }) => ({ path: { kind }, query: { language } });
+const requestParamsOf = ({ kind, language }) => ({ path: { kind }, query: { language } });
 
 /** @type {(template: Template, body: {subject: string, text: string}) => Promise<unknown>} */
 const store = (template, { subject, text }) =>
-  put("/mail/templates/{kind}", { ...placeOf(template), body: { subject, text } }).catch(raiseTranslated);
+  put("/mail/templates/{kind}", { ...requestParamsOf(template), body: { subject, text } }).catch(throwTranslated);
 
 /** @param {Template} template */
-const reset = (template) => remove("/mail/templates/{kind}", placeOf(template));
+const reset = (template) => remove("/mail/templates/{kind}", requestParamsOf(template));
 
 /** @param {string} name */
 function renderVariable(name) {
@@ -95,7 +99,7 @@ class Editor {
   async #updatePreview() {
     const { draft: body, stored } = this;
     const [result] = await Promise.allSettled([
-      post("/mail/templates/{kind}/preview", { ...placeOf(stored), body }).catch(raiseTranslated),
+      post("/mail/templates/{kind}/preview", { ...requestParamsOf(stored), body }).catch(throwTranslated),
     ]);
     // Typing replaces the draft, and then a newer preview is on its way.
     if (body !== this.draft) return;
@@ -138,7 +142,7 @@ class Editor {
         <h3>${t("templates.preview")}</h3>
         ${preview ? html`<div class="text-panel" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
         <h3>${t("templates.variables")}</h3>
-        <dl class="variables">${this.stored.variables.filter(isUsable).map(renderVariable)}</dl>
+        <dl class="variables">${this.stored.variables.filter(isVariableInUse).map(renderVariable)}</dl>
       </div>
     </div>`;
   }
@@ -170,7 +174,7 @@ export function createTemplatesCard() {
     },
   });
   /** @param {Template[]} all */
-  const view = (all) => {
+  const renderTemplates = (all) => {
     const inLanguage = all.filter((template) => template.language === chosen.language);
     const stored = inLanguage.find((template) => template.kind === chosen.kind);
     const key = `${chosen.kind} ${chosen.language}`;
@@ -189,5 +193,5 @@ export function createTemplatesCard() {
       </div>
       ${keyed(editor, editor?.render())}`;
   };
-  return () => card({ title: t("templates.title") }, renderResource(templates, view));
+  return () => card({ title: t("templates.title") }, renderResource(templates, renderTemplates));
 }

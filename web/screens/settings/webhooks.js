@@ -3,7 +3,7 @@
  * A source is a service that publishes events, and the webhook has a Feed, the state of delivery, for each of its sources.
  */
 
-/** @import { Names } from "./owners.js" */
+/** @import { OwnerNames } from "./owners.js" */
 import { post, put, remove } from "../../api/client.js";
 import { formatInstant } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
@@ -26,7 +26,7 @@ const OVERLAP_SECONDS = 7 * 86400;
 
 /**
  * Returns what the webhook gets from a source: `["membership"]` for all of its events, or single types such as
- * `["membership.member_joined.v1"]`, which only the operator can choose.
+ * `["membership.member_joined.v1"]`, which only the operator, who hosts the installation, can choose.
  * @param {Webhook | undefined} webhook
  * @param {string} source
  */
@@ -144,7 +144,7 @@ const sendTest = (name) =>
 function describeDelivery({ failures, error, retry_at, delivered_at }) {
   if (!failures)
     return delivered_at ? t("webhook.delivered", { time: formatInstant(delivered_at) }) : t("webhook.none_sent");
-  // Access words an HTTP error as "answered 500". Any other error means that the system could not be reached.
+  // The server reports an HTTP error as "answered 500". Any other error means that the system could not be reached.
   const status = error?.match(/^answered (\d+)$/)?.[1];
   const cause = status ? t("webhook.answered", { status }) : t("webhook.unreachable");
   const next = retry_at ? t("webhook.next_try", { time: formatInstant(retry_at) }) : t("webhook.stopped_about");
@@ -170,22 +170,22 @@ function feedRow(webhook, feed) {
  * The part of a connection's card that shows its webhook, or offers one.
  * @param {string} name
  * @param {Webhook | undefined} webhook
- * @param {Names} names
+ * @param {OwnerNames} ownerNames
  */
-export function renderWebhookPart(name, webhook, names) {
+export function renderWebhookSection(name, webhook, ownerNames) {
   const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
   if (!webhook)
     return html`<div class="buttons">${button(t("webhook.add"), () => addOrChange(name), { ...options, icon: "plus" })}</div>`;
   const isFailing = !webhook.suspended_at && webhook.feeds.some((feed) => feed.failures);
-  const renew = webhook.suspended_at
+  const newSecretButton = webhook.suspended_at
     ? button(t("webhook.take_over"), () => rotateSecret(webhook), { ariaContext: name })
     : button(t("webhook.new_secret"), () => rotateSecret(webhook), options);
-  const changes = html`${button(t("webhook.change"), () => addOrChange(name, webhook), options)} ${renew}`;
+  const editButtons = html`${button(t("webhook.change"), () => addOrChange(name, webhook), options)} ${newSecretButton}`;
   return html`<div class="webhook">
     <h3>${t("webhook.title")}</h3>
     ${renderSuspensionNotice(webhook, t("webhook.suspended"))}
     ${descriptionList([
-      [t("connections.owner"), ownerOf(webhook, names)],
+      [t("connections.owner"), ownerOf(webhook, ownerNames)],
       [t("webhook.url"), webhook.url],
       [t("webhook.header_name"), webhook.header_name],
     ])}
@@ -194,7 +194,7 @@ export function renderWebhookPart(name, webhook, names) {
     <div class="buttons">
       ${isFailing ? button(t("webhook.retry"), () => retry(name), { ariaContext: name }) : nothing}
       ${webhook.suspended_at ? nothing : button(t("webhook.test"), () => sendTest(name), options)}
-      ${webhook.has_operator_events ? nothing : changes}
+      ${webhook.has_operator_events ? nothing : editButtons}
       ${button(t("webhook.remove"), () => removeWebhook(name), { ...options, isDestructive: true })}
     </div>
   </div>`;

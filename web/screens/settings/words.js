@@ -21,7 +21,7 @@ const KINDS = ["topic", "interest", "competence"];
  * @param {Kind} kind
  * @returns {Promise<Word[]>}
  */
-async function fetchVocabularyEntries(kind) {
+async function fetchWords(kind) {
   if (kind !== "topic") return withLabels(await getAll("/membership/vocabulary", { query: { kind } }));
   const topics = await getAll("/campaign/topics", {});
   return topics
@@ -44,7 +44,7 @@ function addWord(kind) {
     save: async (values) => {
       const label = capitalise(values.text("word").normalize().replace(/\s+/g, " "));
       const word = label.toLowerCase();
-      const known = await fetchVocabularyEntries(kind);
+      const known = await fetchWords(kind);
       if (known.some((knownWord) => [knownWord.word, knownWord.label.toLowerCase()].includes(word)))
         throw new ValidationError({ word: t("words.exists") });
       if (kind === "topic") await post("/campaign/topics", { body: { words: [word] } });
@@ -66,14 +66,17 @@ function chooseTopics(topics) {
   const choices = topics
     .map(({ word, label }) => ({ value: word, label }))
     .sort((a, b) => compareTexts(a.label, b.label));
-  const values = topics.filter((topic) => !topic.retired).map((topic) => topic.word);
+  const offeredWords = topics.filter((topic) => !topic.retired).map((topic) => topic.word);
   return openFormDialog({
     title: t("words.topic.choose"),
     fields: (fields) =>
-      fields.choices("offered", t("words.topic.offered"), choices, { values, hint: t("words.topic.choose_hint") }),
-    save: async (form) => {
+      fields.choices("offered", t("words.topic.offered"), choices, {
+        values: offeredWords,
+        hint: t("words.topic.choose_hint"),
+      }),
+    save: async (values) => {
       // A topic has changed if it was retired and is now checked, or was offered and is now unchecked.
-      const changed = topics.filter(({ word, retired }) => form.all("offered").includes(word) === retired);
+      const changed = topics.filter(({ word, retired }) => values.all("offered").includes(word) === retired);
       await toggle(changed, false);
       return { successMessage: t("words.topic.saved"), undo: () => toggle(changed, true) };
     },
@@ -106,6 +109,6 @@ function renderWordCard(kind, words) {
 
 /** Starts to load the words, and returns the function that renders their cards. */
 export function createWordCards() {
-  const lists = KINDS.map((kind) => ({ kind, words: createResource(() => fetchVocabularyEntries(kind)) }));
+  const lists = KINDS.map((kind) => ({ kind, words: createResource(() => fetchWords(kind)) }));
   return () => lists.map(({ kind, words }) => renderWordCard(kind, words));
 }

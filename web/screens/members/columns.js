@@ -52,11 +52,11 @@ export const lowerUnitsLabel = ({ unit }) =>
  * @returns {Column<Member>[]}
  */
 export function columnsOf(list) {
-  const isLeft = list.name === "left" && !list.text;
+  const isLeft = list.listName === "left" && !list.searchText;
   /** @type {(Column<Member> | false)[]} */
   const columns = [
     { label: t("members.column.name"), cell: renderNameCell },
-    Boolean(list.children.value?.length) && {
+    Boolean(list.childUnits.value?.length) && {
       label: list.canSortByName ? lowerUnitsLabel(list) : t("members.column.unit"),
       cell: (member) => (member.unit === list.unit.code ? "" : member.unit_name),
       onPhone: "unlabelled",
@@ -71,7 +71,7 @@ export function columnsOf(list) {
       !isLeft && {
         label: t("members.column.contact"),
         cell: renderContactCell,
-        onPhone: list.text ? "unlabelled" : "hidden",
+        onPhone: list.searchText ? "unlabelled" : "hidden",
       },
     { label: t(isLeft ? "calls.status.left" : "members.column.step"), cell: renderStatusCell, onPhone: "unlabelled" },
   ];

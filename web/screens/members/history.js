@@ -1,4 +1,19 @@
-/** One history of a member or prospect. Membership collects it, since only it knows who may see the person. */
+/**
+ * The card "History" on the page of a member, or of a prospect (somebody who is thinking of joining the party).
+ *
+ * The entries come from several backend services. The membership service collects them, since only it knows who may see
+ * the person, and lists the services that did not answer as `missing`.
+ *
+ * An entry's `kind` says what happened, `on` when, and `by` which officer made a call. An entry can also have a `title`,
+ * which is ready to show, and a `word`, which is an enum value that must be translated:
+ *
+ *     kind            what happened                        word                      the word is shown
+ *     called          an officer phoned the member         the member's answer       on the second line
+ *     asked           a prospect was asked to join         the prospect's answer     on the second line
+ *     joined          the person became a member           how they were recruited   on the second line
+ *     role_started    the member took on a role            the role                  in the sentence, unless there is a title
+ *     offered         the member was offered training      the kind of training      in the sentence, unless there is a title
+ */
 
 /** @import { IconName } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -13,8 +28,8 @@ import { rerender } from "../../ui/render.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { isTextKey, t } from "./texts/index.js";
 
-const FIRST_ENTRIES = 8;
-const WITH_OUTCOME = ["asked", "called", "joined"];
+const INITIALLY_SHOWN_ENTRIES = 8;
+const KINDS_WITH_WORD_ON_SECOND_LINE = ["asked", "called", "joined"];
 
 /** @type {Record<string, IconName>} */
 const ICONS = {
@@ -35,47 +50,73 @@ const ICONS = {
   waiting: "list-checks",
 };
 
-/** @param {string} key */
-const textOf = (key, values = {}) => (isTextKey(key) ? t(key, values) : undefined);
+/**
+ * Returns undefined if there is no such text. The services can send values that this screen has no text for.
+ *
+ * @param {string} key
+ */
+const optionalText = (key, values = {}) => (isTextKey(key) ? t(key, values) : undefined);
+
+/**
+ * The answers to a call have their own texts. Other words share their translations with the export of a person's data.
+ *
+ * @param {string} word
+ */
+const translateWord = (word) => optionalText(`calls.answer.${word}`) ?? wordFor(word, language) ?? word;
 
 /** @param {Membership["HistoryEntry"]} entry */
-function row({ on, kind, word, title, by }) {
-  const variant = word ? (textOf(`calls.answer.${word}`) ?? wordFor(word, language) ?? word) : "";
+function toListItem({ on, kind, word, title, by }) {
+  const translatedWord = word ? translateWord(word) : "";
+  const sentence = optionalText(`history.kind.${kind}`, { title: title ?? translatedWord }); // "Took on: {title}"
+  const secondLine = [on ? formatDay(on) : t("person.unknown_day")];
+  if (translatedWord && KINDS_WITH_WORD_ON_SECOND_LINE.includes(kind)) secondLine.push(translatedWord);
+  if (by) secondLine.push(by);
   return {
     leading: icon(ICONS[kind] ?? "circle-user"),
-    title: textOf(`history.kind.${kind}`, { title: title ?? variant }) ?? kind,
-    description: [on ? formatDay(on) : t("person.unknown_day"), WITH_OUTCOME.includes(kind) ? variant : "", by]
-      .filter(Boolean)
-      .join(" · "),
+    title: sentence ?? kind,
+    description: secondLine.join(" · "),
   };
 }
 
-/** @param {string[]} services */
-function renderMissingParts(services) {
-  const parts = services.map((name) => textOf(`history.part.${name}`) ?? name).join(", ");
+/**
+ * Says which parts of the history are missing, such as "courses" if the training service did not answer.
+ *
+ * @param {string[]} missingServices
+ */
+function renderMissingWarning(missingServices) {
+  if (!missingServices.length) return nothing;
+  const parts = missingServices.map((service) => optionalText(`history.part.${service}`) ?? service).join(", ");
   return html`<p class="ds-alert failure" data-color="warning" role="alert">${t("history.missing", { parts })}</p>`;
 }
 
 /**
- * Starts to load the history, and returns the function that renders it.
+ * Starts to load the history, and returns the function that renders the card.
+ *
  * @param {{kind: "member" | "prospect", id: string}} person
  */
-export function createPersonHistoryCard({ kind, id }) {
-  const purpose = storedText("purpose.history");
+export function createPersonHistoryCard(person) {
+  const purpose = storedText("purpose.history"); // The person sees this in the log of who has read their details.
   const history = createResource(() =>
-    kind === "member"
-      ? get("/membership/members/{member_id}/history", { path: { member_id: id }, purpose })
-      : get("/membership/prospects/{prospect_id}/history", { path: { prospect_id: id }, purpose }),
+    person.kind === "member"
+      ? get("/membership/members/{member_id}/history", { path: { member_id: person.id }, purpose })
+      : get("/membership/prospects/{prospect_id}/history", { path: { prospect_id: person.id }, purpose }),
   );
-  let limit = FIRST_ENTRIES;
-  const showAll = () => {
-    limit = Infinity;
+  let maxShown = INITIALLY_SHOWN_ENTRIES;
+
+  function showAll() {
+    maxShown = Infinity;
     rerender();
-  };
+  }
+
   /** @param {Membership["HistoryResponse"]} response */
-  const view = ({ entries, missing }) => html`
-    ${missing.length ? renderMissingParts(missing) : nothing}
-    ${entries.length ? itemList(entries.slice(0, limit).map(row)) : emptyState(t("history.none"))}
-    ${entries.length > limit ? html`<div class="buttons">${button(t("history.all", { count: entries.length }), showAll)}</div>` : nothing}`;
-  return () => card({ title: t("history.title") }, renderResource(history, view));
+  function renderHistory({ entries, missing }) {
+    const items = entries.slice(0, maxShown).map(toListItem);
+    const showAllButton = button(t("history.all", { count: entries.length }), showAll);
+    return html`
+    ${renderMissingWarning(missing)}
+    ${items.length ? itemList(items) : emptyState(t("history.none"))}
+    ${entries.length > maxShown ? html`<div class="buttons">${showAllButton}</div>` : nothing}`;
+  }
+
+  return () => card({ title: t("history.title") }, renderResource(history, renderHistory));
 }

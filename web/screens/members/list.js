@@ -1,11 +1,24 @@
-/** The data behind `/members`: one named list, such as "new" or "unpaid", with its filters, or else the hits of a search. */
+/**
+ * The state and requests behind `/members`, where an officer browses the members of a unit. A unit is a part of the
+ * party, and units form a tree: the party has districts, which have local branches, which can have associations.
+ *
+ * The screen shows one of two things:
+ *
+ * - One of the server's predefined lists, such as "all", "new" or "unpaid", narrowed by the filters and loaded in pages.
+ * - The hits of a search, which ignores the list and the filters.
+ *
+ * Two scopes (permissions) matter here. "membership:contacts" allows searching by e-mail address or phone number, and
+ * adds three lists. "membership:personal" allows searching by member number or personal (national identity) number.
+ *
+ * A request for names states a `purpose`, which members see in the log of who has read their details.
+ */
 
+/** @import { Context } from "../../types.js" */
 import { get, getAll, post } from "../../api/client.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { hasScope } from "../../api/session.js";
 import { fetchVocabulary, MAIL_LISTS } from "../../features/mail/selection.js";
 import { asPersonalNumber, looksLikePersonalNumber } from "../../features/members/personal_numbers.js";
-/** @import { Context } from "../../types.js" */
 import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
 import { compareTexts } from "../../texts/formats.js";
 import { describeError } from "../../ui/errors.js";
@@ -17,52 +30,83 @@ import { currentUrlWith } from "../../ui/url.js";
 
 /** @typedef {Membership["ListedMember"]} Member */
 /**
- * `within` is the code of a unit below. An empty value filters nothing.
+ * The menus above the list. An empty value filters nothing.
+ *
+ * - `within` is the code of a unit below the one on screen.
+ * - `interest` and `competence` are tags on a member, such as "housing", from the party's vocabulary.
+ * - `order` is "name", or "joined" for the newest members first.
+ *
  * @typedef {"within" | "interest" | "competence" | "order"} Filter
  */
 /**
- * A list has `next`, the cursor of its next page. A search is `truncated` if it has too many hits.
- * @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows
+ * @typedef {object} Rows
+ * @property {Member[]} items
+ * @property {string | null} [next] For a list, the cursor of its next page.
+ * @property {boolean} [truncated] For a search, whether it had too many hits to return them all.
  */
+/** @typedef {Partial<Record<"name" | "email" | "phone" | "personal_number" | "member_number", string>>} SearchCriteria */
 
 const PAGE_ROWS = 50;
+/** Such as "12345" or "M-12345". */
 const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
+/** Every officer sees the lists to which mail can be sent: "all", "new", "unpaid" and a few more. */
+const BASIC_LISTS = MAIL_LISTS;
+const LISTS_NEEDING_CONTACTS_SCOPE = /** @type {const} */ (["unconfirmed", "no_email", "left"]);
 
-/** @param {Member} member */
-const hasLeft = (member) => (member.left_on ? 1 : 0);
+/**
+ * Sorts current members before former members, and then by name.
+ *
+ * @param {Member} a
+ * @param {Member} b
+ */
+function compareHits(a, b) {
+  const formerLast = Number(Boolean(a.left_on)) - Number(Boolean(b.left_on));
+  return formerLast || compareTexts(a.name, b.name);
+}
+
+/**
+ * Fetches the choices of the filter `within`, which are the units directly below `parent`. It leaves out closed units,
+ * and side organisations such as the youth league, whose members are registered in local clubs below the branches.
+ *
+ * @param {string} parent A unit's code.
+ */
+async function fetchChildUnits(parent) {
+  const units = await getAll("/membership/units", { query: { parent } });
+  const choices = units.filter((unit) => unit.open && unit.kind !== "side_organisation");
+  return choices.sort((a, b) => compareTexts(a.name, b.name));
+}
 
 export class MemberList {
-  /** The search text, or "" while the list is shown. Unlike the filters, it is not put in the URL, since it may be somebody's name. */
-  text = "";
+  /** This is "" while a list is shown. Unlike the filters, it is not put in the URL, since it may be somebody's name. */
+  searchText = "";
   /** On a phone, the filters show only when they are asked for or in use. */
   showsFilters = false;
 
   /** @param {Context} context */
-  constructor({ session, unit, query }) {
+  constructor({ session, unit, query: urlParams }) {
     this.session = session;
     this.unit = unit;
-    this.names = [
-      ...MAIL_LISTS,
-      ...(this.may("membership:contacts") ? /** @type {const} */ (["unconfirmed", "no_email", "left"]) : []),
-    ];
-    this.name = this.names.find((name) => name === query.get("list")) ?? "all";
+    const extraLists = this.may("membership:contacts") ? LISTS_NEEDING_CONTACTS_SCOPE : [];
+    this.listNames = [...BASIC_LISTS, ...extraLists];
+    this.listName = this.listNames.find((listName) => listName === urlParams.get("list")) ?? "all";
+    // Names are stored encrypted, so the server must decrypt them all to sort them. It does that only for local units.
     this.canSortByName = !["party", "district"].includes(unit.kind);
+    const defaultOrder = this.listName === "new" ? "joined" : "name";
     /** @type {Record<Filter, string>} */
     this.filters = {
-      within: query.get("within") ?? "",
-      interest: query.get("interest") ?? "",
-      competence: query.get("competence") ?? "",
-      order: query.get("order") ?? (this.name === "new" ? "joined" : "name"),
+      within: urlParams.get("within") ?? "",
+      interest: urlParams.get("interest") ?? "",
+      competence: urlParams.get("competence") ?? "",
+      order: urlParams.get("order") ?? defaultOrder,
     };
     this.showsFilters = this.isFiltered();
-    this.rows = createResource(() => (this.text ? this.#search() : this.#fetchPage()));
-    this.counts = createResource(() => get("/membership/member-list/counts", { query: this.query() }));
-    this.words = createResource(fetchVocabulary);
-    this.children = createResource(async () => {
-      const units = await getAll("/membership/units", { query: { parent: unit.code } });
-      const homes = units.filter(({ open, kind }) => open && kind !== "side_organisation");
-      return homes.sort((a, b) => compareTexts(a.name, b.name));
-    });
+
+    this.rows = createResource(() => (this.searchText ? this.#search() : this.#fetchPage()));
+    /** The size of each predefined list, with the filters applied. */
+    this.counts = createResource(() => get("/membership/member-list/counts", { query: this.filterParams() }));
+    /** The choices of the filters `interest` and `competence`. */
+    this.vocabulary = createResource(fetchVocabulary);
+    this.childUnits = createResource(() => fetchChildUnits(unit.code));
   }
 
   /** @param {string} scope */
@@ -70,17 +114,21 @@ export class MemberList {
 
   isFiltered = () => Boolean(this.filters.within || this.filters.interest || this.filters.competence);
 
-  /** The filters, as the services name them. */
-  query() {
+  /** Returns the filters as the API's query parameters. */
+  filterParams() {
     const { within, interest, competence } = this.filters;
-    return { unit: within || this.unit.code, ...(interest && { interest }), ...(competence && { competence }) };
+    /** @type {{unit: string, interest?: string, competence?: string}} */
+    const params = { unit: within || this.unit.code };
+    if (interest) params.interest = interest;
+    if (competence) params.competence = competence;
+    return params;
   }
 
   /**
    * @param {Filter} name
    * @param {string} value
    */
-  filter(name, value) {
+  setFilter(name, value) {
     this.filters[name] = value;
     history.replaceState(history.state, "", currentUrlWith({ [name]: value }));
     this.counts.refetch();
@@ -88,8 +136,8 @@ export class MemberList {
   }
 
   /** @param {string} text */
-  find(text) {
-    this.text = text.trim();
+  setSearchText(text) {
+    this.searchText = text.trim();
     this.#reloadRows();
   }
 
@@ -101,15 +149,17 @@ export class MemberList {
     rerender();
   }
 
-  /** Adds the next page. */
-  async more() {
-    const shown = this.rows.value;
-    if (!shown?.next) return;
+  /** Appends the list's next page to the rows. The table calls this, and rerenders afterwards. */
+  async loadNextPage() {
+    const shownRows = this.rows.value;
+    if (!shownRows?.next) return;
     try {
-      const { items, next } = await this.#fetchPage(shown.next);
-      const byId = new Map([...shown.items, ...items].map((member) => [member.id, member]));
-      // A new filter or search may have replaced the rows meanwhile.
-      if (this.rows.value === shown) this.rows.value = { items: [...byId.values()], next: next ?? null };
+      const page = await this.#fetchPage(shownRows.next);
+      const hasFilterOrSearchChanged = this.rows.value !== shownRows;
+      if (hasFilterOrSearchChanged) return;
+      // A member who is on both pages, because the list has changed meanwhile, is shown once.
+      const membersById = new Map([...shownRows.items, ...page.items].map((member) => [member.id, member]));
+      this.rows.value = { items: [...membersById.values()], next: page.next ?? null };
     } catch (error) {
       showErrorToast(describeError(error));
     }
@@ -122,47 +172,55 @@ export class MemberList {
   #fetchPage(cursor) {
     const order = this.canSortByName && this.filters.order === "name" ? "name" : "joined";
     return get("/membership/member-list", {
-      query: { ...this.query(), member_list: this.name, order, limit: PAGE_ROWS, cursor },
+      query: { ...this.filterParams(), member_list: this.listName, order, limit: PAGE_ROWS, cursor },
       purpose: MEMBER_PURPOSES.list,
     });
   }
 
-  /** Returns the search text as a personal or member number, if it is one that the user may search for. */
-  #numberQuery() {
-    if (!this.may("membership:personal")) return null;
-    if (looksLikePersonalNumber(this.text)) return { personal_number: this.text };
-    return MEMBER_NUMBER.test(this.text) ? { member_number: this.text } : null;
+  /**
+   * Guesses which detail the search text is.
+   *
+   * @returns {SearchCriteria | null} Null if the text is too short or incomplete.
+   */
+  #guessCriteria() {
+    const text = this.searchText;
+    if (this.may("membership:personal")) {
+      if (looksLikePersonalNumber(text)) return { personal_number: text };
+      if (MEMBER_NUMBER.test(text)) return { member_number: text };
+    }
+    return personQuery(text); // An e-mail address, a phone number or a name.
   }
 
   /**
-   * Null means that the text cannot be searched for.
-   * @returns {Promise<Rows | null>}
+   * Searches for the search text.
+   *
+   * @returns {Promise<Rows | null>} Null if the text cannot be searched for.
    */
   async #search() {
-    const rows = await this.#searchFor(this.#numberQuery() ?? personQuery(this.text));
-    if (rows?.items.length || !this.may("membership:personal")) return rows;
-    // Ten digits can be a telephone number or a personal number. The first reading found nobody, so try them as a personal number.
-    const personal_number = asPersonalNumber(this.text);
-    if (!personal_number) return rows;
-    return (await this.#searchFor({ personal_number })) ?? rows;
+    const criteria = this.#guessCriteria();
+    const hits = criteria ? await this.#searchBy(criteria) : null;
+    if (hits?.items.length || !this.may("membership:personal")) return hits;
+
+    // Ten digits are first taken for a phone number. That found nobody, so try them as a personal number.
+    const personalNumber = asPersonalNumber(this.searchText);
+    if (!personalNumber) return hits;
+    const hitsByPersonalNumber = await this.#searchBy({ personal_number: personalNumber });
+    return hitsByPersonalNumber ?? hits;
   }
 
   /**
-   * Returns null without `details`, if the user may not search by them, or if the service finds them invalid.
-   * @param {Partial<Record<"name" | "email" | "phone" | "personal_number" | "member_number", string>> | null} details
-   * @returns {Promise<Rows | null>}
+   * @param {SearchCriteria} criteria
+   * @returns {Promise<Rows | null>} Null if the user may not search by the criteria, or the server finds them invalid.
    */
-  async #searchFor(details) {
-    if (!details) return null;
-    const isAllowed = "name" in details || this.may("membership:contacts");
+  async #searchBy(criteria) {
+    const isAllowed = "name" in criteria || this.may("membership:contacts");
     if (!isAllowed) return null;
     try {
-      const body = { ...details, unit: this.unit.code };
       const { items, truncated } = await post("/membership/member-list/search", {
-        body,
+        body: { ...criteria, unit: this.unit.code },
         purpose: MEMBER_PURPOSES.search,
       });
-      return { items: items.sort((a, b) => hasLeft(a) - hasLeft(b) || compareTexts(a.name, b.name)), truncated };
+      return { items: items.sort(compareHits), truncated };
     } catch (error) {
       if (hasErrorCode(error, "invalid")) return null;
       throw error;

@@ -1,5 +1,20 @@
-/** What can be done with the checked members, or else with the whole list. */
+/**
+ * The buttons on `/members` with which an officer writes to members, invites them to an activity or a course, or exports them.
+ *
+ * `list` is the screen's state. It shows one of the server's predefined lists (`listName`), such as "new" or "unpaid",
+ * narrowed by filters, or else the hits of a search. `list.may(scope)` says whether the user has a permission.
+ *
+ * The recipients are described to the server as a "selection", of one of two kinds:
+ *
+ *     { member_ids: [...] }                          the rows that the user has selected with their checkboxes
+ *     { member_list: "new", interest: "housing" }    the whole list, including rows that have not been loaded
+ *
+ * The rows have checkboxes only if the user has "mail:invite", which is enough to invite selected members. Inviting a
+ * whole list is a mass mailing, so it needs "mail:send", as writing does.
+ */
 
+/** @import { Selection } from "../../features/mail/selection.js" */
+/** @import { Content } from "../../types.js" */
 /** @import { MemberList } from "./list.js" */
 import { download } from "../../api/client.js";
 import { MAIL_LISTS, MAX_CHOSEN, writeTo } from "../../features/mail/selection.js";
@@ -15,6 +30,8 @@ import { t } from "./texts/index.js";
 const MAX_EXPORTED = 20_000;
 
 /**
+ * Asks for a confirmation, and then downloads the whole list as a spreadsheet.
+ *
  * @param {MemberList} list
  * @param {number} count
  */
@@ -27,60 +44,87 @@ function exportList(list, count) {
     isDestructive: false,
   };
   return confirmAndMutate(question, async () => {
-    const query = { ...list.query(), member_list: list.name };
+    const query = { ...list.filterParams(), member_list: list.listName };
+    const purpose = MEMBER_PURPOSES.export; // Members see this in the log of who has read their details.
     const fileName = `${t("members.file")}-${query.unit}-${today()}.xlsx`;
-    await download("/membership/member-list.xlsx", { query, purpose: MEMBER_PURPOSES.export }, fileName);
+    await download("/membership/member-list.xlsx", { query, purpose }, fileName);
     return { successMessage: t("members.exported") };
   });
 }
 
 /**
- * The ways to write to a selection. One that the user may not use is false.
+ * Renders the buttons that the user has permission for.
+ *
  * @param {MemberList} list
- * @param {string} unit
- * @param {import("../../features/mail/selection.js").Selection} selection
- * @param {number} count
+ * @param {string} unit The code of the part of the party to which the recipients belong.
+ * @param {Selection} selection
+ * @param {number} count The number of recipients.
  */
 function renderMailButtons(list, unit, selection, count) {
-  const invited = { selection, count };
   const write = () => writeTo(list.session, unit, selection);
-  const isList = "member_list" in selection;
-  return [
-    list.may("mail:send") && button(t("members.write"), write, { icon: "mail", variant: "tertiary" }),
-    button(t(isList ? "members.invite_activity" : "invite.title.activity"), () => inviteToActivity(invited, unit)),
-    list.may("training:offer") &&
-      button(t(isList ? "members.invite_course" : "invite.title.course"), () => inviteToCourse(invited, unit)),
-  ];
+  const writeButton = list.may("mail:send")
+    ? button(t("members.write"), write, { icon: "mail", variant: "tertiary" })
+    : null;
+
+  // For a whole list, the labels name the recipients: "Invite the list to a course".
+  const isWholeList = "member_list" in selection;
+  const activityLabel = t(isWholeList ? "members.invite_activity" : "invite.title.activity");
+  const courseLabel = t(isWholeList ? "members.invite_course" : "invite.title.course");
+  const invited = { selection, count };
+  const inviteButtons = [button(activityLabel, () => inviteToActivity(invited, unit))];
+  if (list.may("training:offer")) inviteButtons.push(button(courseLabel, () => inviteToCourse(invited, unit)));
+  return { writeButton, inviteButtons };
 }
 
 /**
  * @param {MemberList} list
- * @param {Set<string>} selected
+ * @param {string[]} memberIds
  */
-export function renderForSelected(list, selected) {
-  const clear = () => {
-    selected.clear();
+function renderButtonsForSelected(list, memberIds) {
+  const count = memberIds.length;
+  if (count > MAX_CHOSEN) return html`<span role="alert">${t("members.too_many_chosen", { count: MAX_CHOSEN })}</span>`;
+  const { writeButton, inviteButtons } = renderMailButtons(list, list.unit.code, { member_ids: memberIds }, count);
+  return html`${writeButton}${inviteButtons}`;
+}
+
+/**
+ * Renders the bar that is shown above the table while rows are selected.
+ *
+ * @param {MemberList} list
+ * @param {Set<string>} selectedIds The table's own set, so clearing it unchecks the rows.
+ */
+export function renderSelectionBar(list, selectedIds) {
+  const clearSelection = () => {
+    selectedIds.clear();
     rerender();
   };
-  const buttons =
-    selected.size > MAX_CHOSEN
-      ? html`<span role="alert">${t("members.too_many_chosen", { count: MAX_CHOSEN })}</span>`
-      : renderMailButtons(list, list.unit.code, { member_ids: [...selected] }, selected.size).filter(Boolean);
-  return html`<b role="status">${t("members.chosen", { count: selected.size })}</b>${buttons}
-    ${button(t("members.unselect"), clear, { variant: "tertiary" })}`;
+  const buttons = renderButtonsForSelected(list, [...selectedIds]);
+  return html`<b role="status">${t("members.chosen", { count: selectedIds.size })}</b>${buttons}
+    ${button(t("members.unselect"), clearSelection, { variant: "tertiary" })}`;
 }
 
 /**
- * Writing is common, and the rest goes under "More options".
+ * Renders the buttons for the whole list. Writing is common, so that button is returned separately, and the others are
+ * for the menu "More options".
+ *
  * @param {MemberList} list
+ * @returns {{writeButton: Content, menuItems: Content[]}}
  */
-export function forWholeList(list) {
-  const count = list.counts.value?.[list.name];
-  if (!count || list.text) return { write: null, menuItems: [] };
-  const { unit, ...words } = list.query();
-  const member_list = MAIL_LISTS.find((name) => name === list.name);
-  const [write, ...invitations] =
-    member_list && list.may("mail:send") ? renderMailButtons(list, unit, { member_list, ...words }, count) : [];
-  const exporting = list.may("membership:export") && button(t("members.export_list"), () => exportList(list, count));
-  return { write, menuItems: [...invitations, exporting] };
+export function renderWholeListButtons(list) {
+  const count = list.counts.value?.[list.listName];
+  // During a search, the user sees the hits, and the buttons would act on a list that is not on screen.
+  if (!count || list.searchText) return { writeButton: null, menuItems: [] };
+
+  let writeButton = null;
+  const menuItems = [];
+  // This is undefined for a list to which mail cannot be sent, such as the former members.
+  const mailableListName = MAIL_LISTS.find((listName) => listName === list.listName);
+  if (mailableListName && list.may("mail:send")) {
+    const { unit, ...otherFilters } = list.filterParams();
+    const mailButtons = renderMailButtons(list, unit, { member_list: mailableListName, ...otherFilters }, count);
+    writeButton = mailButtons.writeButton;
+    menuItems.push(...mailButtons.inviteButtons);
+  }
+  if (list.may("membership:export")) menuItems.push(button(t("members.export_list"), () => exportList(list, count)));
+  return { writeButton, menuItems };
 }

@@ -19,7 +19,7 @@ const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", 
 export async function registerMember(list) {
   const unit = list.canSortByName ? list.unit : await pickHome(t("members.new_where"), list);
   if (!unit) return;
-  const homes = () => [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
+  const homes = () => [unit, ...(unit === list.unit ? (list.childUnits.value ?? []) : [])];
   const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));
   const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
   const recent = { type: "date", value: today(), min: addDays(today(), -RECENT_DAYS), max: today() };
@@ -37,7 +37,7 @@ export async function registerMember(list) {
       ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
       ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
-      ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, errorMessage: t("members.invalid.unit") })}
+      ${fields.select("unit", t("members.column.unit"), units(), { value: list.filterParams().unit, errorMessage: t("members.invalid.unit") })}
       ${list.may("membership:write") ? fields.partialDate("joined_on", joined, { value: today() }) : fields.input("joined_on", joined, recent)}
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,

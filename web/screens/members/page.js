@@ -1,9 +1,9 @@
 /**
  * `/members`: a unit's named lists of members, with filters and a search.
  *
- * This module only renders. The state is in a `MemberList`: `name` is the chosen list among `names`, and `text` is the search
- * text. It loads `rows`, `counts` (of each named list, with the filters applied), `children` (the units below) and `words`
- * (the interests and competences). Its methods `find` and `filter` change the search or a filter, and reload the rows.
+ * This module only renders. The state is in a `MemberList`: `listName` is the chosen list among `listNames`. It loads `rows`,
+ * `counts` (of each named list, with the filters applied), `childUnits` and `vocabulary` (the interests and competences).
+ * Its methods `setSearchText` and `setFilter` also reload the rows.
  */
 
 import { WORD_KINDS } from "../../features/mail/selection.js";
@@ -20,7 +20,7 @@ import { Table } from "../../ui/table.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { columnsOf, lowerUnitsLabel } from "./columns.js";
 import { MemberList } from "./list.js";
-import { forWholeList, renderForSelected } from "./list_actions.js";
+import { renderSelectionBar, renderWholeListButtons } from "./list_actions.js";
 import { registerMember } from "./new_member.js";
 import { t } from "./texts/index.js";
 
@@ -30,13 +30,13 @@ await loadStyles(new URL("list.css", import.meta.url));
  * A search replaces the named list and its filters.
  * @param {MemberList} list
  */
-const isSearching = (list) => Boolean(list.text);
+const isSearching = (list) => Boolean(list.searchText);
 
 /**
  * Members are checked in order to invite them, which former members cannot be.
  * @param {MemberList} list
  */
-const hasCheckboxes = (list) => list.may("mail:invite") && list.name !== "left";
+const hasCheckboxes = (list) => list.may("mail:invite") && list.listName !== "left";
 
 /**
  * The access log records each hit, so the box searches on submit, and not while typing.
@@ -46,15 +46,15 @@ function renderSearchBox(list) {
   const label = t(list.may("membership:contacts") ? "members.search_label" : "members.search_name");
   const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
     event.preventDefault();
-    list.find(String(new FormData(event.target).get("text")));
+    list.setSearchText(String(new FormData(event.target).get("text")));
   };
   const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => {
     const isEmptied = !event.target.value;
-    if (isSearching(list) && isEmptied) list.find("");
+    if (isSearching(list) && isEmptied) list.setSearchText("");
   };
   const clear = (/** @type {MouseEvent} */ event) => {
     /** @type {HTMLButtonElement} */ (event.currentTarget).form?.reset();
-    list.find("");
+    list.setSearchText("");
   };
   return html`<form class="toolbar" role="search" @submit=${submit}>
     <input class="ds-input" type="search" name="text" autocomplete="off" maxlength="100" @input=${onInput}
@@ -71,7 +71,7 @@ function renderSearchBox(list) {
  * @param {{value: string, label: string}[]} choices
  */
 function renderFilterMenu(list, name, label, choices) {
-  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) => list.filter(name, event.target.value);
+  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) => list.setFilter(name, event.target.value);
   const canBeCleared = name !== "order"; // A list always has an order.
   return html`<select class="ds-input" aria-label=${label} @change=${choose}>
     ${canBeCleared ? html`<option value="">${label}</option>` : nothing}
@@ -81,11 +81,11 @@ function renderFilterMenu(list, name, label, choices) {
 
 /** @param {MemberList} list */
 function renderFilters(list) {
-  const units = list.children.value?.map(({ code, name }) => ({ value: code, label: name })) ?? [];
-  const words = [...(list.words.value ?? [])].sort((a, b) => compareTexts(a.label, b.label));
+  const units = list.childUnits.value?.map(({ code, name }) => ({ value: code, label: name })) ?? [];
+  const words = [...(list.vocabulary.value ?? [])].sort((a, b) => compareTexts(a.label, b.label));
   const wordMenus = WORD_KINDS.map((kind) => {
     const choices = words.filter((word) => word.kind === kind).map(({ word, label }) => ({ value: word, label }));
-    const hasLoaded = list.words.value !== undefined;
+    const hasLoaded = list.vocabulary.value !== undefined;
     if (hasLoaded && !choices.length) return nothing;
     return renderFilterMenu(list, kind, t(`members.filter.${kind}`), choices);
   });
@@ -102,10 +102,10 @@ function renderFilters(list) {
 /** @param {MemberList} list */
 function renderNobody(list) {
   if (isSearching(list)) return emptyState(t("calls.search_none", { unit: list.unit.name }));
-  if (!list.isFiltered()) return emptyState(t(`members.none.${list.name}`));
+  if (!list.isFiltered()) return emptyState(t(`members.none.${list.listName}`));
   return emptyState(
     t("members.none_filtered"),
-    button(t("members.clear_filters"), buildUrl("/members", { list: list.name })),
+    button(t("members.clear_filters"), buildUrl("/members", { list: list.listName })),
   );
 }
 
@@ -120,10 +120,10 @@ function renderResults(list, table, rows) {
   // New columns would make the table forget which one it sorts by, but here the server does the sorting.
   table.options.empty = renderNobody(list);
   table.options.columns = columnsOf(list);
-  const loadMore = rows.next ? () => list.more() : null;
+  const loadMore = rows.next ? () => list.loadNextPage() : null;
   const truncatedNotice = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
   return html`${rows.truncated ? truncatedNotice : nothing}
-    ${table.render(rows.items, { total: list.counts.value?.[list.name], loadMore })}`;
+    ${table.render(rows.items, { total: list.counts.value?.[list.listName], loadMore })}`;
 }
 
 /** @param {MemberList} list */
@@ -140,7 +140,7 @@ function heading(list) {
       list.may("membership:roll") && button(t("roll.title"), buildUrl("/members/voting-roll")),
       hasOfficials && button(t("members.officials"), buildUrl("/members/union-officials")),
       // These appear only when the counts have loaded. They come last, so that they move no entry of an open menu.
-      ...forWholeList(list).menuItems,
+      ...renderWholeListButtons(list).menuItems,
     ],
   };
 }
@@ -150,17 +150,17 @@ function heading(list) {
  * @param {MemberList} list
  */
 function renderNamedListsMenu(list) {
-  const entries = list.names.map((listName) => ({
+  const entries = list.listNames.map((listName) => ({
     label: t(`members.list.${listName}`),
     href: currentUrlWith({ list: listName === "all" ? null : listName }),
-    isCurrent: listName === list.name && !isSearching(list),
+    isCurrent: listName === list.listName && !isSearching(list),
     count: list.counts.value?.[listName],
   }));
   return listMenu(t("shell.list"), entries);
 }
 
 /** @param {MemberList} list */
-function showFiltersButton(list) {
+function renderShowFiltersButton(list) {
   if (list.showsFilters || isSearching(list)) return nothing;
   const showFilters = () => {
     list.showsFilters = true;
@@ -175,10 +175,10 @@ function showFiltersButton(list) {
  * @param {MemberList} list
  */
 function renderWriteButtonOrHint(list) {
-  const writeButton = forWholeList(list).write;
+  const writeButton = renderWholeListButtons(list).writeButton;
   if (writeButton) return writeButton;
-  const hasRowsToTick = hasCheckboxes(list) && list.rows.value?.items.length;
-  return hasRowsToTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
+  const hasRowsToCheck = hasCheckboxes(list) && list.rows.value?.items.length;
+  return hasRowsToCheck && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
 }
 
 /**
@@ -186,9 +186,9 @@ function renderWriteButtonOrHint(list) {
  * @param {MemberList} list
  */
 function renderListBar(list) {
-  const canRecordFees = list.name === "unpaid" && !isSearching(list) && list.may("membership:fees");
+  const canRecordFees = list.listName === "unpaid" && !isSearching(list) && list.may("membership:fees");
   const fees = canRecordFees ? button(t("members.to_fees"), buildUrl("/fees"), { variant: "tertiary" }) : nothing;
-  return html`${renderNamedListsMenu(list)}${showFiltersButton(list)}
+  return html`${renderNamedListsMenu(list)}${renderShowFiltersButton(list)}
     ${renderWriteButtonOrHint(list)}${fees}`;
 }
 
@@ -203,13 +203,13 @@ export default function members(context) {
     // `renderResults` sets the columns and the empty view.
     columns: [],
     empty: nothing,
-    ...(hasCheckboxes(list) ? { checkboxLabel: checkboxLabel } : {}),
+    ...(hasCheckboxes(list) ? { checkboxLabel } : {}),
   });
   // The two bars take the same place, so that the rows do not move when a member is checked.
   const renderContent = () => html`
     <div class="list-tools">${renderSearchBox(list)}${isSearching(list) ? nothing : renderFilters(list)}</div>
     <div class="buttons list-actions member-bar ${table.selected.size ? "chosen" : ""}">
-      ${table.selected.size ? renderForSelected(list, table.selected) : renderListBar(list)}</div>
+      ${table.selected.size ? renderSelectionBar(list, table.selected) : renderListBar(list)}</div>
     ${renderResource(list.rows, (rows) => renderResults(list, table, rows))}`;
   return () => page(heading(list), html`${card({}, renderContent())}<p class="soft">${t("members.logged")}</p>`);
 }

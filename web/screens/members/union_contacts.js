@@ -24,7 +24,7 @@ const PURPOSE = storedText("purpose.union");
  * @param {string | null} name
  * @param {"add" | "remove"} verb
  */
-function record(member_id, name, verb) {
+function confirmAndSetConsent(member_id, name, verb) {
   const question = {
     title: t(`union.${verb}_title`, { name: name ?? "" }),
     message: t(`union.${verb}_about`),
@@ -41,7 +41,7 @@ function record(member_id, name, verb) {
 /** @param {string} unit */
 async function add(unit) {
   const member = await pickMember(t("union.add"), { unit, purpose: PURPOSE });
-  if (member) await record(member.id, member.contact.name, "add");
+  if (member) await confirmAndSetConsent(member.id, member.contact.name, "add");
 }
 
 /**
@@ -54,7 +54,7 @@ function contactTable(unit) {
     html`${row.name}${row.unit === unit ? nothing : html`<small class="detail">${unitName(row.unit)}</small>`}`;
   /** @param {Contact} row */
   const renderRemoveButton = ({ member_id, name }) =>
-    button(t("union.remove"), () => record(member_id, name, "remove"), {
+    button(t("union.remove"), () => confirmAndSetConsent(member_id, name, "remove"), {
       variant: "tertiary",
       ariaContext: name ?? "",
     });

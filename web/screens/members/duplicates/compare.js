@@ -1,10 +1,21 @@
-/** Two members side by side: merge them, or say that they are two people. Both can be undone. */
+/**
+ * The dialog in which a registrar, who maintains the member register, compares two records that may be the same person.
+ * The registrar either merges them, or dismisses the pair as two different people. Both can be undone.
+ *
+ * A merge has a `kept` record, which remains, and a `dropped` record, which is merged into it. A record's `status` is
+ * "member", or "left" for a former member. Any other status means that it has already been merged or erased.
+ *
+ * A merge is a rejoin if the kept record is a former member, and the dropped record is a membership that began after
+ * they left. The server then makes the former member a member again, with the dropped record's contact details.
+ *
+ * The dialog opens from a member's page, or from the list of possible duplicates in a unit (a part of the party).
+ */
 
 import { get, post } from "../../../api/client.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { openDialog } from "../../../ui/dialog.js";
 import { Form, markFormPristine } from "../../../ui/form.js";
-import { html, nothing } from "../../../ui/html.js";
+import { html } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { loadStyles, rerender } from "../../../ui/render.js";
@@ -14,25 +25,39 @@ import { isRejoin, memberName, renderComparison } from "./details.js";
 
 await loadStyles(new URL("duplicates.css", import.meta.url));
 
+/** Members can see a log of who has read their details, and why. This is the reason that it gives. */
 export const DUPLICATES_PURPOSE = storedText("purpose.duplicates");
 
 /** @typedef {Membership["ShownMemberResponse"]} Member */
-/** @typedef {{first: string, second: string}} Pair */
+/**
+ * The ids of two records.
+ *
+ * @typedef {{first: string, second: string}} Pair
+ */
 
 /** @param {string} id */
-const getMember = (id) =>
+const fetchMember = (id) =>
   get("/membership/members/{member_id}", { path: { member_id: id }, purpose: DUPLICATES_PURPOSE });
 
 /**
- * Reads both members. A member's access log shows each reading with its purpose, and the purpose "duplicates" could reveal
- * that a similar person is a member. So a pair from a unit's list of duplicates is read through that list, for which the
- * service withholds such entries. The result is empty if the pair is no longer on the list.
+ * Fetches two records that the registrar has paired by hand.
+ *
  * @param {Pair} pair
- * @param {string | undefined} unit
  * @returns {Promise<Member[]>}
  */
-async function getBoth({ first, second }, unit) {
-  if (!unit) return Promise.all([getMember(first), getMember(second)]);
+const fetchHandPickedPair = ({ first, second }) => Promise.all([fetchMember(first), fetchMember(second)]);
+
+/**
+ * Fetches two records that the server has listed as similar. Returns no records if the pair is no longer listed.
+ *
+ * The server pairs records automatically, so a stranger could join under Eva's name, find "duplicates" in their own
+ * log, and conclude that Eva is a member. Unlike `fetchMember`, this endpoint hides its log entry in such cases.
+ *
+ * @param {Pair} pair
+ * @param {string} unit
+ * @returns {Promise<Member[]>}
+ */
+async function fetchListedPair({ first, second }, unit) {
   const { items } = await get("/membership/duplicates", {
     query: { unit, first, second },
     purpose: DUPLICATES_PURPOSE,
@@ -41,53 +66,63 @@ async function getBoth({ first, second }, unit) {
 }
 
 /** @param {Pair} pair */
-const listAgain = (pair) => post("/membership/duplicates/dismiss/void", { body: pair });
+const undoDismissal = (pair) => post("/membership/duplicates/dismiss/void", { body: pair });
 
 /**
- * Records that the members are two people.
+ * Records that the pair is two different people, which takes it off the list of possible duplicates.
+ *
  * @param {Pair} pair
  */
 export const dismiss = ({ first, second }) =>
   runMutation(async () => {
     await post("/membership/duplicates/dismiss", { body: { first, second } });
-    return { successMessage: t("duplicates.dismissed"), undo: () => listAgain({ first, second }) };
+    return { successMessage: t("duplicates.dismissed"), undo: () => undoDismissal({ first, second }) };
   });
 
 /**
+ * Merges the records, and returns what the toast shows. `undone` is its message after an undo.
+ *
  * @param {Member} kept
  * @param {Member} dropped
  */
 async function merge(kept, dropped) {
   const path = { member_id: dropped.id };
-  const rejoins = isRejoin(kept, dropped);
-  const body = { into: kept.id, revision: dropped.revision, into_revision: kept.revision, rejoins };
+  const body = {
+    into: kept.id,
+    // If either record has changed since these revisions were fetched, the server answers "stale_revision".
+    revision: dropped.revision,
+    into_revision: kept.revision,
+    rejoins: isRejoin({ kept, dropped }),
+  };
   await post("/membership/members/{member_id}/merge", { path, body });
   const undo = async () => {
     await post("/membership/members/{member_id}/merge/void", { path, body: {} });
-    // Voiding also marks the pair as two people. List it again, since the user may only have kept the wrong record.
-    await listAgain({ first: kept.id, second: dropped.id });
+    // That request also dismisses the pair. List it again, since the user may only have kept the wrong record.
+    await undoDismissal({ first: kept.id, second: dropped.id });
   };
   return { successMessage: t("duplicates.merged"), undo, undone: t("duplicates.separated") };
 }
 
 /**
- * A text that sorts by when the member joined. The date may be only a month or a year, and the padding puts
+ * Returns a text that sorts by when the member joined. The date may be only a month or a year, and the padding puts
  * "1998-05-03" before "1998-05" and "1998". An unknown date sorts first, as it probably belongs to a veteran.
+ *
  * @param {Member} member
  */
-const joiningOrder = ({ joined_on }) => (joined_on ?? "0000").padEnd(10, "z");
+const joiningSortKey = ({ joined_on }) => (joined_on ?? "0000").padEnd(10, "z");
 
 /**
- * Returns the record to keep unless the user chooses. Somebody who has left and joined again keeps their former record.
- * Otherwise a current member comes before a former one, and then the one who joined first.
+ * Somebody who has left and joined again keeps their former record. Otherwise a current member comes before a former
+ * member, and then the record that joined first.
+ *
  * @param {Member} first
  * @param {Member} second
  */
-function suggest(first, second) {
-  if (isRejoin(first, second)) return first;
-  if (isRejoin(second, first)) return second;
+function suggestRecordToKeep(first, second) {
+  if (isRejoin({ kept: first, dropped: second })) return first;
+  if (isRejoin({ kept: second, dropped: first })) return second;
   if (first.status !== second.status) return second.status === "member" ? second : first;
-  return joiningOrder(second) < joiningOrder(first) ? second : first;
+  return joiningSortKey(second) < joiningSortKey(first) ? second : first;
 }
 
 /**
@@ -95,25 +130,25 @@ function suggest(first, second) {
  * @param {Member} dropped
  */
 function renderWarnings(kept, dropped) {
-  const rejoins = isRejoin(kept, dropped);
-  const numbers = new Set([kept, dropped].map((member) => member.personal?.personal_number).filter(Boolean));
-  const staysMember = kept.status === "member" || rejoins;
-  const sentences = [
-    staysMember && [kept.reason, dropped.reason].includes("exclusion") && t("duplicates.readmits"),
-    numbers.size > 1 && t("duplicates.other_numbers"),
-    rejoins && t("duplicates.rejoins"),
-    !rejoins && kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),
-  ];
-  return sentences.map((sentence) =>
-    sentence ? html`<p class="ds-alert" data-color="warning">${sentence}</p>` : nothing,
-  );
+  const rejoins = isRejoin({ kept, dropped });
+  const isMemberAfterwards = kept.status === "member" || rejoins;
+  const wasExpelled = kept.reason === "exclusion" || dropped.reason === "exclusion"; // The reason for leaving.
+  const identityNumbers = [kept, dropped].map((member) => member.personal?.personal_number).filter(Boolean);
+
+  const warnings = [];
+  if (isMemberAfterwards && wasExpelled) warnings.push(t("duplicates.readmits"));
+  if (new Set(identityNumbers).size > 1) warnings.push(t("duplicates.other_numbers"));
+  if (rejoins) warnings.push(t("duplicates.rejoins"));
+  else if (kept.status === "left" && dropped.status === "member") warnings.push(t("duplicates.ends_membership"));
+  return warnings.map((warning) => html`<p class="ds-alert" data-color="warning">${warning}</p>`);
 }
 
 /**
- * Returns why the members cannot be merged, if they cannot.
+ * Returns a sentence for the user, or null if the records can be merged.
+ *
  * @param {Member[]} members
  */
-function obstacle(members) {
+function whyUnmergeable(members) {
   if (!members.length) return t("duplicates.unlisted");
   if (members[0]?.id === members[1]?.id) return t("duplicates.same_record");
   if (members.some((member) => !["member", "left"].includes(member.status))) return t("duplicates.gone");
@@ -121,34 +156,38 @@ function obstacle(members) {
 }
 
 /**
- * Opens the dialog. When it has closed, returns the id of the member who remains, or undefined if nothing was merged.
+ * Opens the dialog, and resolves when it has closed.
+ *
  * @param {string} firstId
  * @param {string} secondId
- * @param {string} [unit] The unit whose list of duplicates has the pair, if it was opened from there.
- * @returns {Promise<string | undefined>}
+ * @param {string} [unit] The code of the unit whose list of duplicates has the pair, if it was opened from there.
+ * @returns {Promise<string | undefined>} The id of the record that remains, or undefined if nothing was merged.
  */
 export async function compareAndMerge(firstId, secondId, unit) {
-  const members = createStaticResource(() => getBoth({ first: firstId, second: secondId }, unit));
+  const pair = { first: firstId, second: secondId };
+  const members = createStaticResource(() => (unit ? fetchListedPair(pair, unit) : fetchHandPickedPair(pair)));
   /**
    * The record that the user has chosen to keep, or else the first suggestion.
+   *
    * @type {string | undefined}
    */
   let keptId;
   /**
    * Undefined until a merge has succeeded.
+   *
    * @type {string | undefined}
    */
   let remainingId;
 
-  /** Call this only once the members have loaded without an `obstacle`. */
+  /** Only the form calls this, and the form is shown only once two mergeable records have loaded. */
   function currentChoice() {
     const [first, second] = /** @type {[Member, Member]} */ (members.value);
-    keptId ??= suggest(first, second).id;
+    keptId ??= suggestRecordToKeep(first, second).id;
     return keptId === first.id ? { kept: first, dropped: second } : { kept: second, dropped: first };
   }
 
   /** @param {string} id */
-  function keep(id) {
+  function chooseKept(id) {
     keptId = id;
     rerender();
   }
@@ -157,16 +196,16 @@ export async function compareAndMerge(firstId, secondId, unit) {
     fields: () => {
       const { kept, dropped } = currentChoice();
       return html`
-      ${renderComparison(members.value ?? [], kept, dropped, keep)}
+      ${renderComparison(members.value ?? [], { kept, dropped }, chooseKept)}
       ${renderWarnings(kept, dropped)}
       <p>${t("duplicates.consequence", { name: memberName(kept) })}</p>`;
     },
     submitLabel: t("duplicates.merge"),
     save: async () => {
       const { kept, dropped } = currentChoice();
-      const outcome = await merge(kept, dropped);
+      const result = await merge(kept, dropped);
       remainingId = keptId;
-      return outcome;
+      return result;
     },
     formatError: (error) => {
       if (error.code !== "stale_revision") return undefined;
@@ -176,14 +215,19 @@ export async function compareAndMerge(firstId, secondId, unit) {
   });
 
   /** @param {() => Promise<unknown>} close */
-  function view(close) {
-    form.options.secondary = button(t("duplicates.dismiss"), () => {
-      markFormPristine();
-      return close().then(() => dismiss({ first: firstId, second: secondId }));
+  function renderDialog(close) {
+    const closeAndDismiss = async () => {
+      markFormPristine(); // Otherwise closing would warn that the choice of record is unsaved.
+      await close();
+      await dismiss(pair);
+    };
+    form.options.secondary = button(t("duplicates.dismiss"), closeAndDismiss);
+    return renderResource(members, (loadedMembers) => {
+      const problem = whyUnmergeable(loadedMembers);
+      return problem ? html`<p>${problem}</p>` : form.render(close);
     });
-    return renderResource(members, (both) => (obstacle(both) ? html`<p>${obstacle(both)}</p>` : form.render(close)));
   }
 
-  await openDialog(t("duplicates.question"), view, { isWide: true });
+  await openDialog(t("duplicates.question"), renderDialog, { isWide: true });
   return remainingId;
 }

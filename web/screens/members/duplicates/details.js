@@ -1,4 +1,12 @@
-/** The table that shows two members' details, and which of them a merge would drop. */
+/**
+ * The table that shows two records of the member register side by side, before an officer merges them into one.
+ *
+ * The officer chooses the `kept` record, which remains, and the `dropped` record is merged into it. The server fills the
+ * kept record's gaps from the dropped record. Where both have a value and the values differ, one is lost, and the table
+ * strikes it out. That is usually the dropped record's value, but `DETAILS` has the exceptions.
+ *
+ * A record's `status` is "member", or "left" for a former member. `personal` has its name and other personal details.
+ */
 
 import { formatPersonalNumber } from "../../../features/members/personal_numbers.js";
 import { addressLines } from "../../../features/members/postal_address.js";
@@ -8,78 +16,133 @@ import { unitName } from "../../../ui/unit_name.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["ShownMemberResponse"]} Member */
+/** @typedef {{kept: Member, dropped: Member}} Merge */
+/**
+ * One row of the table.
+ *
+ * @typedef {object} Detail
+ * @property {string} label
+ * @property {(member: Member) => string | null | undefined} format Returns an empty value if the record lacks the detail.
+ * @property {(merge: Merge) => boolean} [droppedWinsIf] Whether the dropped record's value replaces the kept record's.
+ */
 
 /** @param {Member} member */
 export const memberName = (member) => member.personal?.name ?? "–";
 
 /**
- * Whether the dropped record is a new membership of the former member who is kept.
- * @param {Member} kept
- * @param {Member} dropped
+ * Whether the person has left and joined again under a new record: for example, the kept record left in 2019, and the
+ * dropped record joined in 2024. Such a merge renews the kept record, with the new membership and contact details.
+ *
+ * @param {Merge} merge
  */
-export const isRejoin = (kept, dropped) =>
-  kept.status === "left" && dropped.status === "member" && (dropped.joined_on ?? "") >= (kept.left_on ?? "");
+export function isRejoin({ kept, dropped }) {
+  const joinedAfterLeaving = (dropped.joined_on ?? "") >= (kept.left_on ?? "");
+  return kept.status === "left" && dropped.status === "member" && joinedAfterLeaving;
+}
+
+/**
+ * `paid_until` is the last day that the membership fee is paid for, and the later day wins.
+ *
+ * @param {Merge} merge
+ */
+const isDroppedPaidLonger = ({ kept, dropped }) => (kept.paid_until ?? "") < (dropped.paid_until ?? "");
 
 /** @param {Member} member */
-function status({ left_on, reason }) {
+function formatStatus({ left_on, reason }) {
   if (!left_on) return t("duplicates.member");
-  const left = t("duplicates.left", { day: formatDay(left_on) });
-  return reason ? `${left}: ${t(`members.reason.${reason}`)}` : left;
+  const departure = t("duplicates.left", { day: formatDay(left_on) });
+  return reason ? `${departure}: ${t(`members.reason.${reason}`)}` : departure;
 }
 
 /** @param {string | null | undefined} day */
-const dayOrNothing = (day) => day && formatDay(day);
+const formatOptionalDay = (day) => day && formatDay(day);
 
-/** @param {Member} member */
-const address = ({ personal }) => addressLines(personal ?? {}).join(", ");
-
-/**
- * A merge keeps the remaining member's value, or else takes the other's. It takes the later of two fees.
- * At a rejoin, the values marked `isRenewed` come from the dropped record instead.
- * @type {[string, (member: Member) => string | null | undefined, ("isLatest" | "isRenewed")?][]}
- */
+/** @type {Detail[]} */
 const DETAILS = [
-  [t("duplicates.name"), memberName],
-  [t("duplicates.personal_number"), ({ personal }) => formatPersonalNumber(personal?.personal_number ?? "")],
-  [t("duplicates.birth_date"), ({ personal }) => dayOrNothing(personal?.birth_date)],
-  [t("duplicates.email"), ({ personal }) => personal?.email, "isRenewed"],
-  [t("duplicates.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone), "isRenewed"],
-  [t("duplicates.address"), address, "isRenewed"],
-  [t("duplicates.member_number"), ({ personal }) => personal?.member_number],
-  [t("duplicates.union"), ({ personal }) => personal?.union?.organisation],
-  [t("duplicates.unit"), (member) => unitName(member.unit), "isRenewed"],
-  [t("duplicates.joined_on"), (member) => dayOrNothing(member.joined_on) ?? t("person.unknown"), "isRenewed"],
-  [t("duplicates.status"), status, "isRenewed"],
-  [t("duplicates.paid_until"), (member) => dayOrNothing(member.paid_until), "isLatest"],
+  { label: t("duplicates.name"), format: memberName },
+  {
+    label: t("duplicates.personal_number"),
+    format: ({ personal }) => formatPersonalNumber(personal?.personal_number ?? ""),
+  },
+  {
+    label: t("duplicates.birth_date"),
+    format: ({ personal }) => formatOptionalDay(personal?.birth_date),
+  },
+  { label: t("duplicates.email"), format: ({ personal }) => personal?.email, droppedWinsIf: isRejoin },
+  {
+    label: t("duplicates.phone"),
+    format: ({ personal }) => personal?.phone && formatPhone(personal.phone),
+    droppedWinsIf: isRejoin,
+  },
+  {
+    label: t("duplicates.address"),
+    format: ({ personal }) => addressLines(personal ?? {}).join(", "),
+    droppedWinsIf: isRejoin,
+  },
+  { label: t("duplicates.member_number"), format: ({ personal }) => personal?.member_number },
+  { label: t("duplicates.union"), format: ({ personal }) => personal?.union?.organisation },
+  { label: t("duplicates.unit"), format: (member) => unitName(member.unit), droppedWinsIf: isRejoin },
+  {
+    label: t("duplicates.joined_on"),
+    // "Unknown" counts as a value, because the server does not fill in a missing day of joining.
+    format: (member) => formatOptionalDay(member.joined_on) ?? t("person.unknown"),
+    droppedWinsIf: isRejoin,
+  },
+  { label: t("duplicates.status"), format: formatStatus, droppedWinsIf: isRejoin },
+  {
+    label: t("duplicates.paid_until"),
+    format: (member) => formatOptionalDay(member.paid_until),
+    droppedWinsIf: (merge) => isDroppedPaidLonger(merge) || isRejoin(merge),
+  },
 ];
 
 /**
- * @param {Member[]} members In the order of the columns.
- * @param {Member} kept
- * @param {Member} dropped
- * @param {(id: string) => void} keep
+ * Returns the record whose value is lost, or null if the values do not conflict.
+ *
+ * @param {Detail} detail
+ * @param {Merge} merge
  */
-export function renderComparison(members, kept, dropped, keep) {
-  /** @param {typeof DETAILS[number]} detail */
-  function renderRow([label, read, rule]) {
-    if (!read(kept) && !read(dropped)) return nothing;
-    const isOutdated = rule === "isLatest" && (kept.paid_until ?? "") < (dropped.paid_until ?? "");
-    const loser = isOutdated || (rule && isRejoin(kept, dropped)) ? kept : dropped;
-    const differs = read(kept) && read(dropped) && read(kept) !== read(dropped);
-    const cells = members.map((member) => {
-      const lost = html`<del>${read(member)}</del><span class="ds-sr-only">${t("duplicates.lost")}</span>`;
-      return html`<td class=${member === kept ? "kept" : nothing}>${differs && member === loser ? lost : read(member) || "–"}</td>`;
-    });
-    return html`<tr><th scope="row">${label}</th>${cells}</tr>`;
-  }
+function findLosingRecord({ format, droppedWinsIf }, merge) {
+  const keptValue = format(merge.kept);
+  const droppedValue = format(merge.dropped);
+  if (!keptValue || !droppedValue || keptValue === droppedValue) return null;
+  return droppedWinsIf?.(merge) ? merge.kept : merge.dropped;
+}
 
-  const choices = members.map(
-    (member, index) => html`<th scope="col" class=${member === kept ? "kept" : nothing}><label>
-      <input class="ds-input" type="radio" name="kept" value=${member.id} .checked=${member === kept} @change=${() => keep(member.id)}>
-      ${t("duplicates.keep", { number: index + 1 })}</label></th>`,
-  );
+/** @param {string | null | undefined} value */
+const renderLostValue = (value) => html`<del>${value}</del><span class="ds-sr-only">${t("duplicates.lost")}</span>`;
+
+/**
+ * @param {Detail} detail
+ * @param {Member[]} members
+ * @param {Merge} merge
+ */
+function renderRow(detail, members, merge) {
+  if (!members.some(detail.format)) return nothing;
+  const losingRecord = findLosingRecord(detail, merge);
+  const cells = members.map((member) => {
+    const value = detail.format(member);
+    const content = member === losingRecord ? renderLostValue(value) : value;
+    return html`<td class=${member === merge.kept ? "kept" : nothing}>${content || "–"}</td>`;
+  });
+  return html`<tr><th scope="row">${detail.label}</th>${cells}</tr>`;
+}
+
+/**
+ * @param {Member[]} members Both records, in the order of the columns.
+ * @param {Merge} merge The same two records, by their part in the merge.
+ * @param {(id: string) => void} onKeep Called when the officer chooses which record to keep.
+ */
+export function renderComparison(members, merge, onKeep) {
+  const columnHeaders = members.map((member, index) => {
+    const isKept = member === merge.kept;
+    return html`<th scope="col" class=${isKept ? "kept" : nothing}><label>
+      <input class="ds-input" type="radio" name="kept" value=${member.id} .checked=${isKept} @change=${() => onKeep(member.id)}>
+      ${t("duplicates.keep", { number: index + 1 })}</label></th>`;
+  });
+  const rows = DETAILS.map((detail) => renderRow(detail, members, merge));
   return html`<table class="comparison" aria-label=${t("duplicates.details")}>
-    <thead><tr><td></td>${choices}</tr></thead>
-    <tbody>${DETAILS.map(renderRow)}</tbody>
+    <thead><tr><td></td>${columnHeaders}</tr></thead>
+    <tbody>${rows}</tbody>
   </table>`;
 }

@@ -1,4 +1,11 @@
-/** The monthly routine with the fee system: its file comes in, and what it lacks goes out. */
+/**
+ * Two actions on the fees screen, with which an officer keeps the member register in step with the fee system. The fee
+ * system is the party's external billing system, and it has its own list of members. The two exchange spreadsheets.
+ *
+ * 1. Download a spreadsheet of the new members and changed details that the fee system does not have yet.
+ * 2. End several memberships at once. This is for members who were missing from the fee system's latest imported list,
+ *    and so have probably left. The screen lists them with checkboxes.
+ */
 
 /** @import { Unit } from "../../../types.js" */
 import { download, post } from "../../../api/client.js";
@@ -10,85 +17,106 @@ import { button } from "../../../ui/layout.js";
 import { confirmAndMutate } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
-const REASONS = /** @type {const} */ (["unpaid", "own_request", "death", "exclusion"]);
+/** @typedef {{id: string, name: string}} Member */
+
+const DEPARTURE_REASONS = /** @type {const} */ (["unpaid", "own_request", "death", "exclusion"]);
 
 /**
+ * Asks for a confirmation, because the spreadsheet has personal data, and then downloads it.
+ *
  * @param {Unit} unit
  * @param {number} count
- * @param {boolean} hasDetails
+ * @param {boolean} mayExportContactDetails
  */
-function downloadChanges(unit, count, hasDetails) {
+function downloadChanges(unit, count, mayExportContactDetails) {
   const question = {
     title: t("members.export_ask", { count }),
-    message: t(hasDetails ? "fees.system.has_details" : "fees.system.has_names"),
+    message: t(mayExportContactDetails ? "fees.system.has_details" : "fees.system.has_names"),
     confirmLabel: t("fees.system.download"),
     isDestructive: false,
   };
   return confirmAndMutate(question, async () => {
-    const options = { query: { unit: unit.code }, purpose: storedText("purpose.fee_system") };
-    await download("/membership/fee-system/changes.xlsx", options, `${t("fees.system.file")}-${today()}.xlsx`);
+    const purpose = storedText("purpose.fee_system"); // Members see this in the log of who has read their details.
+    const fileName = `${t("fees.system.file")}-${today()}.xlsx`;
+    await download("/membership/fee-system/changes.xlsx", { query: { unit: unit.code }, purpose }, fileName);
     return { successMessage: t("fees.system.downloaded") };
   });
 }
 
 /**
- * @param {Unit} unit
- * @param {number | undefined} count How many members the download has.
- * @param {boolean} hasDetails Whether the user may export contact details.
+ * Returns null if there is nothing to download.
+ *
+ * @param {Unit} unit The part of the party whose members are on screen.
+ * @param {number | undefined} count How many members the spreadsheet would have. Undefined while that is loading.
+ * @param {boolean} mayExportContactDetails Without this permission, the server leaves contact details out.
  */
-export const renderFeeSystemButtons = (unit, count, hasDetails) => [
-  count ? button(t("fees.system.download"), () => downloadChanges(unit, count, hasDetails)) : null,
-];
-
-/**
- * Ends the memberships one by one. If the service refuses one, such as a role holder's, the rest are still ended.
- * Throws the first refusal only if no membership was ended.
- * @param {{id: string, name: string}[]} members
- * @param {Membership["DepartureRequest"]} body
- */
-async function endAll(members, body) {
-  /** @type {string[]} */
-  const ended = [];
-  const refused = [];
-  for (const { id, name } of members) {
-    try {
-      await post("/membership/members/{member_id}/leave", { path: { member_id: id }, body });
-      ended.push(id);
-    } catch (error) {
-      refused.push({ name, error });
-    }
-  }
-  if (refused[0] && !ended.length) throw refused[0].error;
-  const undo = async () => {
-    for (const member_id of ended)
-      await post("/membership/members/{member_id}/leave/void", {
-        path: { member_id },
-        body: { left_on: body.left_on },
-      });
-  };
-  const names = refused.map(({ name }) => name).join(", ");
-  const rest = names ? t("fees.end.refused", { names }) : "";
-  return { successMessage: `${t("fees.end.done", { count: ended.length })} ${rest}`.trim(), undo };
+export function renderDownloadChangesButton(unit, count, mayExportContactDetails) {
+  if (!count) return null;
+  return button(t("fees.system.download"), () => downloadChanges(unit, count, mayExportContactDetails));
 }
 
 /**
- * Asks why, and then ends the memberships of the checked members.
- * @param {{id: string, name: string}[]} members
- * @param {Set<string>} selected
+ * Voids the departures, so that the memberships continue as if they had never ended.
+ *
+ * @param {string[]} memberIds
+ * @param {string} leftOn The day of the departures.
  */
-export function endMemberships(members, selected) {
-  const reasons = REASONS.map((value) => ({ value, label: t(`members.reason.${value}`) }));
+async function undoDepartures(memberIds, leftOn) {
+  for (const memberId of memberIds) {
+    await post("/membership/members/{member_id}/leave/void", {
+      path: { member_id: memberId },
+      body: { left_on: leftOn },
+    });
+  }
+}
+
+/**
+ * Ends the memberships one by one, and returns the toast's message and undo. If the server refuses one, for example
+ * because that member holds a role, the others are still ended. Throws the first refusal only if none was ended.
+ *
+ * @param {Member[]} members
+ * @param {Membership["DepartureRequest"]} departure
+ */
+async function endMemberships(members, departure) {
+  /** @type {string[]} */
+  const endedIds = [];
+  const refusals = [];
+  for (const { id, name } of members) {
+    try {
+      await post("/membership/members/{member_id}/leave", { path: { member_id: id }, body: departure });
+      endedIds.push(id);
+    } catch (error) {
+      refusals.push({ name, error });
+    }
+  }
+  const [firstRefusal] = refusals;
+  if (firstRefusal && !endedIds.length) throw firstRefusal.error;
+
+  const sentences = [t("fees.end.done", { count: endedIds.length })];
+  const refusedNames = refusals.map(({ name }) => name).join(", ");
+  if (refusedNames) sentences.push(t("fees.end.refused", { names: refusedNames }));
+  return { successMessage: sentences.join(" "), undo: () => undoDepartures(endedIds, departure.left_on) };
+}
+
+/**
+ * Asks for the reason, and then ends the memberships as of today.
+ *
+ * @param {Member[]} members The members whose checkboxes are checked.
+ * @param {() => void} clearCheckboxes Called once memberships have ended.
+ */
+export function openEndMembershipsForm(members, clearCheckboxes) {
+  const choices = DEPARTURE_REASONS.map((reason) => ({ value: reason, label: t(`members.reason.${reason}`) }));
   const count = members.length;
   return openFormDialog({
     title: t("fees.end.ask", { count }),
     submitLabel: t("fees.end.submit", { count }),
     fields: (fields) => html`<p>${t("fees.end.about")}</p>
-      ${fields.choices("reason", t("person.reason"), reasons, { value: "unpaid" })}`,
+      ${fields.choices("reason", t("person.reason"), choices, { value: "unpaid" })}`,
     save: async (values) => {
-      const reason = REASONS.find((knownReason) => knownReason === values.text("reason")) ?? "unpaid";
-      const outcome = await endAll(members, { left_on: today(), reason });
-      selected.clear();
-      return outcome;
+      const reason = DEPARTURE_REASONS.find((knownReason) => knownReason === values.text("reason")) ?? "unpaid";
+      const result = await endMemberships(members, { left_on: today(), reason });
+      clearCheckboxes();
+      return result;
     },
   });
 }

@@ -16,9 +16,16 @@ import { Table } from "../../../ui/table.js";
 import { buildUrl, currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { fetchFeeCounts } from "./count.js";
-import { endMemberships, renderFeeSystemButtons } from "./fee_system.js";
+import { openEndMembershipsForm, renderDownloadChangesButton } from "./fee_system.js";
 import { createLapsesBar } from "./lapses.js";
-import { findAndOpenFee, openFeeForm, purpose, recordPayment, reinstate, renderPaidUntilField } from "./payments.js";
+import {
+  FEES_PURPOSE,
+  findAndOpenFee,
+  openFeeForm,
+  recordPayment,
+  reinstate,
+  renderPaidUntilField,
+} from "./payments.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
@@ -89,7 +96,7 @@ function renderMissingBar(checked, selected) {
   const content =
     selected && count
       ? html`<b role="status">${t("members.chosen", { count })}</b>
-        ${button(t("fees.end.open"), () => endMemberships(checked, selected))}`
+        ${button(t("fees.end.open"), () => openEndMembershipsForm(checked, () => selected.clear()))}`
       : html`<span class="soft">${t(selected ? "fees.missing_tick" : "fees.missing_about")}</span>`;
   return html`<div class="buttons list-actions ${count ? "chosen" : ""}">${content}</div>`;
 }
@@ -153,7 +160,7 @@ function renderTools(name, items, selected) {
  * @param {import("../../../types.js").Unit} unit
  * @param {boolean} isRegistrar
  */
-const createLapsedTools = (unit, isRegistrar) =>
+const createLapsesBarOrHint = (unit, isRegistrar) =>
   isRegistrar ? createLapsesBar(unit) : () => html`<p class="soft">${t("lapses.for_registrar")}</p>`;
 
 /** @type {Screen} */
@@ -162,10 +169,10 @@ export default function fees({ session, unit, query }) {
   const isRegistrar = hasScope(session.scopes, "membership:write");
   // A registrar can check members who are missing from the fee system, and end their memberships.
   const mayEnd = name === "missing" && isRegistrar;
-  const renderLapses = name === "lapsed" ? createLapsedTools(unit, isRegistrar) : () => nothing;
+  const renderLapses = name === "lapsed" ? createLapsesBarOrHint(unit, isRegistrar) : () => nothing;
   const counts = createResource(() => fetchFeeCounts(unit));
   const rows = createPagedResource((cursor) =>
-    get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
+    get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose: FEES_PURPOSE }),
   );
   /** @type {Table<Fee>} */
   const table = new Table({
@@ -190,7 +197,7 @@ export default function fees({ session, unit, query }) {
   // `lacking` counts the members whose details the party's fee system has yet to get.
   return () =>
     page(
-      { title, actions, menuItems: renderFeeSystemButtons(unit, counts.value?.lacking, mayExport) },
+      { title, actions, menuItems: [renderDownloadChangesButton(unit, counts.value?.lacking, mayExport)] },
       html`${card({}, renderContent())}<p class="soft">${t("members.logged")}</p>`,
     );
 }

@@ -13,7 +13,8 @@ import { t } from "../texts/index.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
-export const purpose = storedText("purpose.fees");
+/** Members see this in the log of who has read their details. */
+export const FEES_PURPOSE = storedText("purpose.fees");
 const NOVEMBER_AND_DECEMBER_DAYS = 61;
 
 /**
@@ -33,13 +34,16 @@ async function savePayment(member, day) {
    * The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`.
    * @param {Membership["FeeRequest"]} body
    */
-  const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
+  const set = (body) =>
+    put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose: FEES_PURPOSE });
   const saved = await set({ paid_until: day, revision });
   const successMessage = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
   const undo = () => set({ paid_until: before, revision: saved.revision });
   if (!saved.awaits_reinstatement) return { successMessage, undo, rowId: id };
-  const next = button(t("fees.reinstate"), () => runMutation(() => reinstate(member)), { variant: "primary" });
-  return { successMessage: t("fees.awaits", { name }), next, undo, rowId: id };
+  const reinstateButton = button(t("fees.reinstate"), () => runMutation(() => reinstate(member)), {
+    variant: "primary",
+  });
+  return { successMessage: t("fees.awaits", { name }), next: reinstateButton, undo, rowId: id };
 }
 
 /**
@@ -109,10 +113,11 @@ export function recordPayment(member) {
 
 /** @param {string} unit */
 export async function findAndOpenFee(unit) {
-  const hit = await pickByName(t("fees.find"), { unit, purpose });
+  const hit = await pickByName(t("fees.find"), { unit, purpose: FEES_PURPOSE });
   if (!hit) return;
   await runMutation(async () => {
-    const [member] = (await get("/membership/fees", { query: { unit, member_id: hit.id }, purpose })).items;
+    const [member] = (await get("/membership/fees", { query: { unit, member_id: hit.id }, purpose: FEES_PURPOSE }))
+      .items;
     if (!member) return { successMessage: t("fees.not_listed") };
     const laterDay = chosenPaidUntil > (member.paid_until ?? "") ? chosenPaidUntil : member.paid_until;
     openFeeForm(member, laterDay);

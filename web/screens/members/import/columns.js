@@ -1,7 +1,7 @@
 /** The second step: confirm the sheet, and what each column holds. */
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
-/** @import { Import, Show } from "./imports.js" */
+/** @import { Import, ShowImport } from "./imports.js" */
 import { get, post } from "../../../api/client.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
 import { compareTexts } from "../../../texts/formats.js";
@@ -11,24 +11,24 @@ import { html, nothing } from "../../../ui/html.js";
 import { button, card } from "../../../ui/layout.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { fieldName, pathOf, renderCancelButton } from "./imports.js";
+import { fieldName, importPathOption, renderCancelButton } from "./imports.js";
 import { renderTranslated } from "./sentences.js";
 
-/** @typedef {Membership["ImportTableResponse"]} Found */
+/** @typedef {Membership["ImportTableResponse"]} FileTable */
 
 const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp850"]);
 const MAX_HEADER_ROW = 1000;
 
 /** @param {Import} upload */
-export const fetchTable = (upload) => get("/membership/imports/{import_id}/table", pathOf(upload));
+export const fetchTable = (upload) => get("/membership/imports/{import_id}/table", importPathOption(upload));
 
 /**
  * Returns the options of a form that says where the table is. A workbook has sheets, and a text file an encoding.
  * @param {Import} upload
- * @param {Found} table
- * @param {Show} show
+ * @param {FileTable} table
+ * @param {ShowImport} showImport
  */
-export function layoutOptions(upload, { sheets, sheet }, show) {
+export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
   const names = sheets.map((name) => ({ value: name, label: name }));
   const encodings = ENCODINGS.map((value) => ({ value, label: t(`import.encoding.${value}`) }));
   const detect = { value: "", label: t("import.detect") };
@@ -51,7 +51,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
         header_row: values.number("header_row") || null,
         encoding: ENCODINGS.find((encoding) => encoding === values.text("encoding")) ?? null,
       };
-      show(await post("/membership/imports/{import_id}/read", { ...pathOf(upload), body }));
+      showImport(await post("/membership/imports/{import_id}/read", { ...importPathOption(upload), body }));
     },
   };
 }
@@ -59,7 +59,7 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
 /**
  * Returns the register's field that was chosen for each column, or null for a column without one.
  * Throws ValidationError if two columns have a field that cannot be repeated, or if no chosen field identifies a person.
- * @param {Found} table
+ * @param {FileTable} table
  * @param {Values} values
  */
 function chosenFields({ columns, key_fields, repeatable_fields }, values) {
@@ -78,10 +78,10 @@ function chosenFields({ columns, key_fields, repeatable_fields }, values) {
 /**
  * Starts to load the table, and returns the function that renders the step.
  * @param {Import} upload
- * @param {Show} show
+ * @param {ShowImport} showImport
  */
-export function createColumnsStep(upload, show) {
-  const found = createStaticResource(async () => {
+export function createColumnsStep(upload, showImport) {
+  const tableAndForm = createStaticResource(async () => {
     const table = await fetchTable(upload);
     const known = table.fields.map((value) => ({ value, label: fieldName(value) }));
     known.sort((a, b) => compareTexts(a.label, b.label));
@@ -91,15 +91,15 @@ export function createColumnsStep(upload, show) {
       fields: (fields) => renderColumnFields(fields, table.columns, known),
       save: async (values) => {
         const body = { fields: chosenFields(table, values), answers: table.answers };
-        show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
+        showImport(await post("/membership/imports/{import_id}/preview", { ...importPathOption(upload), body }));
       },
     });
     return { table, form };
   });
   return () =>
-    renderResource(found, ({ table, form }) => {
+    renderResource(tableAndForm, ({ table, form }) => {
       const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
-      const change = () => openFormDialog({ title: label, ...layoutOptions(upload, table, show) });
+      const change = () => openFormDialog({ title: label, ...layoutFormOptions(upload, table, showImport) });
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
       // Leave out the service's English note about the sheet, because `sheet` says the same in the user's language.
       const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);

@@ -36,7 +36,7 @@ export function renderCoverageFields(upload, fields) {
  * @param {Import} upload
  * @param {Values} values
  */
-export const coverageIn = (upload, { data }) => ({
+export const readCoverageFields = (upload, { data }) => ({
   is_complete: upload.missing ? data.has("is_complete") : null,
   is_year_checked: data.has("is_year_checked"),
 });

@@ -4,7 +4,7 @@
  */
 
 /** @import { IconName } from "../../../types.js" */
-/** @import { Import, Show } from "./imports.js" */
+/** @import { Import, ShowImport } from "./imports.js" */
 import { get, post } from "../../../api/client.js";
 import { formatNumber } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
@@ -16,13 +16,13 @@ import { runMutation } from "../../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
 import { fetchTable } from "./columns.js";
-import { pathOf } from "./imports.js";
-import { createRowsTable, loadRows, rowLabel } from "./rows.js";
+import { importPathOption } from "./imports.js";
+import { createRowsResource, createRowsTable, rowLabel } from "./rows.js";
 
 /** @typedef {Membership["ImportFinding"]} Finding */
 /**
- * `show` displays a new preview, and `back` returns to the choice of columns.
- * @typedef {{show: Show, back: () => void}} Preview
+ * `showImport` displays a new preview, and `backToColumns` returns to the choice of columns.
+ * @typedef {{showImport: ShowImport, backToColumns: () => void}} PreviewCallbacks
  */
 
 /** @type {Record<string, IconName>} */
@@ -41,16 +41,16 @@ const ICONS = {
   reason: "log-out",
   "union.organisation": "key-round",
 };
-const NAMED_HOLDERS = 2;
-const EXPLAINED_CHOICES = 3;
+const MAX_NAMED_HOLDERS = 2;
+const MAX_EXPLAINED_CHOICES = 3;
 
 /**
  * @param {Import} upload
  * @param {Finding} finding
  */
 function showRows(upload, finding) {
-  const view = createRowsTable(upload, { finding: finding.id }, finding.title, finding.rows, finding.field);
-  return openDialog(finding.title, view, { isWide: true });
+  const renderRows = createRowsTable(upload, { finding: finding.id }, finding.title, finding.rows, finding.field);
+  return openDialog(finding.title, renderRows, { isWide: true });
 }
 
 /** @param {Finding} finding */
@@ -67,11 +67,11 @@ function examplesOf({ examples, more_examples, field }) {
  * @param {Import} upload
  * @param {Finding} finding
  */
-function createAboutQuestionView(upload, finding) {
+function createQuestionDescription(upload, finding) {
   const link = html`<button type="button" class="import-link" aria-label="${t("import.show_rows")}: ${finding.title}"
     @click=${() => showRows(upload, finding)}>${t("import.show_rows")}</button>`;
   if (finding.field === "roles" && finding.examples.length) {
-    const first = loadRows(upload, { finding: finding.id }, NAMED_HOLDERS);
+    const first = createRowsResource(upload, { finding: finding.id }, MAX_NAMED_HOLDERS);
     const holders = () => first.value?.items.map((row) => `${row.roles.join("; ")}: ${rowLabel(row)}. `);
     return () => html`${finding.about} ${holders()}${link}`;
   }
@@ -85,7 +85,7 @@ function createAboutQuestionView(upload, finding) {
  */
 function renderConsequences({ choices, answer, is_open: isOpen }) {
   const distinct = choices.filter((choice, n) => choice.consequence !== choices[n - 1]?.consequence);
-  const shown = isOpen ? distinct.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
+  const shown = isOpen ? distinct.slice(0, MAX_EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
   return shown.map(({ label, consequence }) =>
     consequence ? html`<br>${isOpen ? html`<b>${label}:</b> ` : nothing}${consequence}` : nothing,
   );
@@ -95,15 +95,15 @@ function renderConsequences({ choices, answer, is_open: isOpen }) {
  * Previews the file again, with another answer.
  * @param {Import} upload
  * @param {Finding} finding
- * @param {Show} show
+ * @param {ShowImport} showImport
  */
-function renderAnswerMenu(upload, { key, title, choices, answer, is_open: isOpen }, show) {
+function renderAnswerMenu(upload, { key, title, choices, answer, is_open: isOpen }, showImport) {
   /** @param {Event & {target: HTMLSelectElement}} event */
   const change = ({ target: { value } }) =>
     runMutation(async () => {
       const table = await fetchTable(upload);
       const body = { fields: table.columns.map((column) => column.field), answers: { ...table.answers, [key]: value } };
-      show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
+      showImport(await post("/membership/imports/{import_id}/preview", { ...importPathOption(upload), body }));
     });
   return html`<select class="ds-input" aria-label=${title} autocomplete="off" ?disabled=${!upload.is_mine} @change=${change}>
     ${isOpen ? html`<option value="" selected disabled>${t("import.choose_answer")}</option>` : nothing}
@@ -138,38 +138,38 @@ function renderListCard(upload, findings, kind) {
  * Warns if a column seems to have been given the wrong field.
  * @param {Import} upload
  * @param {Finding[]} findings
- * @param {Preview} preview
+ * @param {PreviewCallbacks} callbacks
  */
-function renderWrongColumnAlert(upload, findings, preview) {
+function renderWrongColumnAlert(upload, findings, callbacks) {
   const wrong = findings.filter((finding) => finding.is_wrong_column);
   if (!wrong.length) return nothing;
   return html`<div class="ds-alert" data-color="warning" role="alert">
         ${wrong.map(({ title }) => html`<p><b>${title}.</b></p>`)}<p>${t("import.wrong_column")}</p>
-        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), preview.back)}</div>` : nothing}</div>`;
+        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), callbacks.backToColumns)}</div>` : nothing}</div>`;
 }
 
 /**
  * Returns the function that renders a preview's alerts and its questions, with the unanswered ones first.
  * @param {Import} upload
  * @param {Finding[]} findings
- * @param {Preview} preview
+ * @param {PreviewCallbacks} callbacks
  */
-async function createQuestionsView(upload, findings, preview) {
+async function createQuestionsView(upload, findings, callbacks) {
   const questions = findings.filter((finding) => finding.kind === "question");
   questions.sort((a, b) => Number(b.is_open) - Number(a.is_open));
   const addsRoles = questions.some((question) => question.field === "roles" && question.answer !== "skip");
   // With single sign-on, a role's holder needs no invitation, so the file's roles grant access at once.
   const grantsAccess = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
-  const aboutLines = questions.map((question) => createAboutQuestionView(upload, question));
+  const descriptionRenderers = questions.map((question) => createQuestionDescription(upload, question));
   return () => {
     const entries = questions.map((question, index) => ({
       leading: renderFindingIcon(question),
       title: question.title,
-      description: aboutLines[index](),
-      trailing: renderAnswerMenu(upload, question, preview.show),
+      description: descriptionRenderers[index](),
+      trailing: renderAnswerMenu(upload, question, callbacks.showImport),
     }));
     const title = t("import.questions", { count: entries.length });
-    return html`${renderWrongColumnAlert(upload, findings, preview)}
+    return html`${renderWrongColumnAlert(upload, findings, callbacks)}
         ${grantsAccess ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
         ${entries.length ? card({ title }, itemList(entries)) : nothing}`;
   };
@@ -178,20 +178,20 @@ async function createQuestionsView(upload, findings, preview) {
 /**
  * Starts to load the findings, and returns the function that renders them.
  * @param {Import} upload
- * @param {Preview} [preview] Given until the import is applied, while questions can be answered.
+ * @param {PreviewCallbacks} [callbacks] Given until the import is applied, while questions can be answered.
  */
-export function createFindingCards(upload, preview) {
+export function createFindingCards(upload, callbacks) {
   const loaded = createStaticResource(async () => {
-    const options = { ...pathOf(upload), query: { language } };
+    const options = { ...importPathOption(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
-    const renderDrawQuestions = preview ? await createQuestionsView(upload, findings, preview) : null;
-    return { findings, drawQuestions: renderDrawQuestions };
+    const renderQuestions = callbacks ? await createQuestionsView(upload, findings, callbacks) : null;
+    return { findings, renderQuestions };
   });
   return () =>
-    renderResource(loaded, ({ findings, drawQuestions }) => {
+    renderResource(loaded, ({ findings, renderQuestions }) => {
       const lists = html`${renderListCard(upload, findings, "rejection")}${renderListCard(upload, findings, "warning")}`;
-      if (!drawQuestions) return html`<div class="import-findings">${lists}</div>`;
+      if (!renderQuestions) return html`<div class="import-findings">${lists}</div>`;
       return html`<div class="import-findings">
-        ${drawQuestions()}${lists}</div>`;
+        ${renderQuestions()}${lists}</div>`;
     });
 }

@@ -9,12 +9,16 @@ import { buildUrl } from "../../../ui/url.js";
 import { isTextKey, t } from "../texts/index.js";
 
 /** @typedef {Membership["ImportResponse"]} Import */
-/** @typedef {(upload: Import) => void} Show */
+/**
+ * Gives the page an import that a request has returned, so that it shows the step for the new status.
+ *
+ * @typedef {(upload: Import) => void} ShowImport
+ */
 
 export const IMPORT_PURPOSE = storedText("purpose.import");
 
 /** @param {{id: string}} upload */
-export const pathOf = ({ id }) => ({ path: { import_id: id } });
+export const importPathOption = ({ id }) => ({ path: { import_id: id } });
 
 /** @param {Import} upload */
 export const isBusy = ({ status }) => ["reading", "previewing", "applying"].includes(status);
@@ -34,7 +38,7 @@ export function renderCancelButton(upload) {
   const confirmLabel = t(isApplying ? "import.stop" : "import.discard");
   const message = t(isApplying ? "import.stop.about" : "import.discard.about");
   const cancel = async () => {
-    await post("/membership/imports/{import_id}/cancel", pathOf(upload));
+    await post("/membership/imports/{import_id}/cancel", importPathOption(upload));
   };
   return button(confirmLabel, () => confirmAndMutate({ title: `${confirmLabel}?`, message, confirmLabel }, cancel), {
     variant: "tertiary",

@@ -1,6 +1,19 @@
-/** The last two steps: what the file would do, and what it did. */
+/**
+ * The last two steps of the wizard that imports a spreadsheet of members: the preview of what the file would change in
+ * the member register, and the result once it has been applied.
+ *
+ * `upload` is the import (`import` is a reserved word). Only its uploader (`is_mine`) can change or apply it.
+ *
+ * - The file has `rows` rows. `counts` says how many of them create a member, change one, end a membership, change
+ *   nothing, or are rejected as invalid.
+ * - "Findings" are the server's warnings, rejections and questions about the file, such as which branch a misspelt name
+ *   means. The uploader answers the questions in the findings' cards. `open_questions` counts those that still need it.
+ * - `ends_many` warns that the file ends at least a tenth of the `members` current memberships, so it may be the wrong file.
+ * - "Coverage" is whether the file lacks current members, or seems to be for another year. If so, the preview has an alert,
+ *   and the confirmation has a checkbox whose answer is sent to the server.
+ */
 
-/** @import { Import, Show } from "./imports.js" */
+/** @import { Import, ShowImport } from "./imports.js" */
 import { download, post } from "../../../api/client.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
@@ -11,13 +24,13 @@ import { button, card } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { coverageIn, renderCoverageAlerts, renderCoverageFields } from "./coverage.js";
+import { readCoverageFields, renderCoverageAlerts, renderCoverageFields } from "./coverage.js";
 import { createFindingCards } from "./findings.js";
-import { IMPORT_PURPOSE, pathOf, renderCancelButton, renderProblemAlert } from "./imports.js";
+import { IMPORT_PURPOSE, importPathOption, renderCancelButton, renderProblemAlert } from "./imports.js";
 import { createRowsCard } from "./rows.js";
 
 /** @param {Import} upload */
-const summary = ({ counts }) =>
+const formatCounts = ({ counts }) =>
   t("import.summary", {
     created: formatNumber(counts.created),
     changed: formatNumber(counts.changed),
@@ -25,100 +38,156 @@ const summary = ({ counts }) =>
     unchanged: formatNumber(counts.unchanged),
   });
 
-/** @param {Import} upload */
-const forecast = (upload) =>
-  upload.mailed ? `${summary(upload)} ${t("notices.mailed", { count: upload.mailed })}` : summary(upload);
+/**
+ * Says what applying would do, including how many members would get an e-mail that their membership has changed.
+ *
+ * @param {Import} upload
+ */
+function formatForecast(upload) {
+  const recipientCount = upload.mailed;
+  if (!recipientCount) return formatCounts(upload);
+  return `${formatCounts(upload)} ${t("notices.mailed", { count: recipientCount })}`;
+}
 
-/** @param {Import} upload */
+/**
+ * Offers the rejected rows as a file, which the user can correct and upload again.
+ *
+ * @param {Import} upload
+ */
 function renderRejectedNotice(upload) {
   const count = upload.counts.rejected;
-  const options = { ...pathOf(upload), query: { language }, purpose: IMPORT_PURPOSE };
-  const save = () => download("/membership/imports/{import_id}/rejected.csv", options, t("import.rejected_name"));
   if (!count) return nothing;
+  // Members see the purpose in the log of who has read their details.
+  const options = { ...importPathOption(upload), query: { language }, purpose: IMPORT_PURPOSE };
+  const downloadRows = () =>
+    download("/membership/imports/{import_id}/rejected.csv", options, t("import.rejected_name"));
   return html`<div class="heading text-panel import-rejected"><p>${t("import.rejected", { count })}</p>
-    ${button(t("import.download"), () => runMutation(save), { icon: "download" })}</div>`;
+    ${button(t("import.download"), () => runMutation(downloadRows), { icon: "download" })}</div>`;
 }
 
 /** @param {Import} upload */
-const renderManyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="danger">
+function renderEndsManyAlert({ ends_many, counts, members }) {
+  if (!ends_many) return nothing;
+  return html`<p class="ds-alert" data-color="danger">
   ${t("import.ends_many", { ended: formatNumber(counts.ended), members: formatNumber(members) })}</p>`;
+}
+
+/** @param {Import} upload */
+function renderOpenQuestionsAlert({ open_questions: count }) {
+  if (!count) return nothing;
+  return html`<p class="ds-alert" data-color="warning">${t("import.open_questions", { count })}</p>`;
+}
 
 /**
  * Applies the import after a confirmation. If it ends many memberships, the user must type how many.
+ *
  * @param {Import} upload
  */
-async function apply(upload) {
-  const title = t("import.apply_title");
-  const action = t("import.apply");
-  const consequence = `${forecast(upload)} ${t("import.final")}`;
+async function confirmAndApply(upload) {
+  const endedCount = upload.counts.ended;
+  const consequence = `${formatForecast(upload)} ${t("import.final")}`;
   await openFormDialog({
-    title,
-    submitLabel: action,
-    fields: (fields) => html`${upload.ends_many ? renderManyEnded(upload) : nothing}<p>${consequence}</p>
-      ${upload.ends_many ? fields.input("ended", t("import.type_ended")) : nothing}${renderCoverageFields(upload, fields)}`,
+    title: t("import.apply_title"),
+    submitLabel: t("import.apply"),
+    fields: (fields) => {
+      const endedCountField = upload.ends_many ? fields.input("ended", t("import.type_ended")) : nothing;
+      return html`${renderEndsManyAlert(upload)}<p>${consequence}</p>
+      ${endedCountField}${renderCoverageFields(upload, fields)}`;
+    },
     save: async (values) => {
-      const ended = upload.ends_many ? Number(values.text("ended").replace(/\s/g, "")) : upload.counts.ended;
-      if (ended !== upload.counts.ended) throw new ValidationError({ ended: t("import.wrong_ended") });
-      const body = { ended, ...coverageIn(upload, values) };
-      await post("/membership/imports/{import_id}/apply", { ...pathOf(upload), body });
+      if (upload.ends_many) {
+        const typedCount = Number(values.text("ended").replace(/\s/g, "")); // "1 200" is 1200.
+        if (typedCount !== endedCount) throw new ValidationError({ ended: t("import.wrong_ended") });
+      }
+      const body = { ended: endedCount, ...readCoverageFields(upload, values) };
+      await post("/membership/imports/{import_id}/apply", { ...importPathOption(upload), body });
     },
   });
 }
 
+/** @param {Import} upload */
+const countChangingRows = ({ counts }) => counts.created + counts.changed + counts.ended;
+
 /**
- * The page's heading says how much of the file can be imported, and has the button.
+ * Says how much of the file can be imported.
+ *
+ * @param {Import} upload
+ */
+function previewTitle(upload) {
+  const { rows, counts } = upload;
+  if (counts.rejected)
+    return t("import.some_fit", { good: formatNumber(rows - counts.rejected), all: formatNumber(rows) });
+  if (countChangingRows(upload)) return t("import.all_fit", { count: rows });
+  return t("import.no_changes");
+}
+
+/** @param {Import} upload */
+function applyLabel(upload) {
+  const count = countChangingRows(upload);
+  // A file that changes no member is still worth applying, since the server then notes which members the file lacks.
+  if (!count) return t("import.apply");
+  const onlyCreatesMembers = count === upload.counts.created;
+  return t(onlyCreatesMembers ? "import.apply_members" : "import.apply_rows", { count });
+}
+
+/**
+ * Returns the page's heading during the preview, with the button that applies the import.
+ *
  * @param {Import} upload
  */
 export function previewHeading(upload) {
-  const { created, changed, ended, rejected } = upload.counts;
-  const count = created + changed + ended;
-  const good = formatNumber(upload.rows - rejected);
-  const all = formatNumber(upload.rows);
-  const title = rejected ? t("import.some_fit", { good, all }) : t("import.all_fit", { count: upload.rows });
-  const label = t(count === created ? "import.apply_members" : "import.apply_rows", { count });
-  // Even a file that changes no member can be applied, because it says who is missing and what the fee system has got.
-  const canApply = upload.is_mine && upload.rows > rejected && !upload.open_questions;
+  const hasValidRows = upload.rows > upload.counts.rejected;
+  const canApply = upload.is_mine && hasValidRows && !upload.open_questions;
   return {
-    title: count || rejected ? title : t("import.no_changes"),
-    subtitle: `${t("import.nothing_yet")} ${forecast(upload)}`,
-    actions: canApply
-      ? button(count ? label : t("import.apply"), () => apply(upload), { variant: "primary" })
-      : nothing,
+    title: previewTitle(upload),
+    subtitle: `${t("import.nothing_yet")} ${formatForecast(upload)}`,
+    actions: canApply ? button(applyLabel(upload), () => confirmAndApply(upload), { variant: "primary" }) : nothing,
   };
 }
 
 /**
- * Returns the function that renders the preview.
+ * Starts to load the findings and the rows, and returns the function that renders the preview.
+ *
  * @param {Import} upload
- * @param {Show} show
- * @param {() => void} back Returns to the columns.
+ * @param {ShowImport} showImport Gives the page the updated import, after an answer has started a new preview.
+ * @param {() => void} backToColumns Returns to the step in which the user says what each column holds.
  */
-export function createPreviewStep(upload, show, back) {
-  const renderFindings = createFindingCards(upload, { show, back });
+export function createPreviewStep(upload, showImport, backToColumns) {
+  const renderFindings = createFindingCards(upload, { showImport, backToColumns });
   const renderRows = createRowsCard(upload);
-  const columns = upload.is_mine ? button(t("import.change_columns"), back) : html`<p>${t("import.not_mine")}</p>`;
-  const count = upload.open_questions;
-  const open = html`<p class="ds-alert" data-color="warning">${t("import.open_questions", { count })}</p>`;
-  return () => html`${count ? open : nothing}${upload.ends_many ? renderManyEnded(upload) : nothing}${renderCoverageAlerts(upload)}
+  const backButtonOrNotice = upload.is_mine
+    ? button(t("import.change_columns"), backToColumns)
+    : html`<p>${t("import.not_mine")}</p>`;
+  return () => html`${renderOpenQuestionsAlert(upload)}${renderEndsManyAlert(upload)}${renderCoverageAlerts(upload)}
     ${renderFindings()}${renderRejectedNotice(upload)}
-    <div class="buttons">${columns}${renderCancelButton(upload)}</div>${renderRows()}`;
+    <div class="buttons">${backButtonOrNotice}${renderCancelButton(upload)}</div>${renderRows()}`;
 }
 
 /**
- * Returns the function that renders what an import did, also one that stopped halfway.
+ * Says what the import did. If it failed or was cancelled halfway, its first `rows_done` rows stay imported.
+ *
+ * @param {Import} upload
+ */
+function renderResultCard(upload) {
+  const hasFinished = upload.status === "applied";
+  const progress = { done: formatNumber(upload.rows_done), count: upload.rows };
+  const stoppedNote = hasFinished ? nothing : t("import.partly", progress);
+  return card(
+    { title: t(hasFinished ? "import.done" : "import.stopped") },
+    html`${renderProblemAlert(upload)}<p><b>${formatCounts(upload)}</b> ${stoppedNote}</p>${renderRejectedNotice(upload)}
+      <p class="soft">${t("import.expires", { day: formatDay(upload.expires_at) })}</p>
+      <div class="buttons">${button(t("import.to_overview"), buildUrl("/"), { variant: "primary" })}
+        ${button(t("import.to_members"), buildUrl("/members"))}${button(t("import.to_fees"), buildUrl("/fees"))}</div>`,
+  );
+}
+
+/**
+ * Starts to load the findings and the rows, and returns the function that renders the result.
+ *
  * @param {Import} upload
  */
 export function createResultStep(upload) {
   const renderFindings = createFindingCards(upload);
   const renderRows = createRowsCard(upload);
-  const isWhole = upload.status === "applied";
-  const partly = t("import.partly", { done: formatNumber(upload.rows_done), count: upload.rows });
-  return () =>
-    html`${card(
-      { title: t(isWhole ? "import.done" : "import.stopped") },
-      html`${renderProblemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${renderRejectedNotice(upload)}
-      <p class="soft">${t("import.expires", { day: formatDay(upload.expires_at) })}</p>
-      <div class="buttons">${button(t("import.to_overview"), buildUrl("/"), { variant: "primary" })}
-        ${button(t("import.to_members"), buildUrl("/members"))}${button(t("import.to_fees"), buildUrl("/fees"))}</div>`,
-    )}${renderFindings()}${renderRows()}`;
+  return () => html`${renderResultCard(upload)}${renderFindings()}${renderRows()}`;
 }

@@ -1,13 +1,13 @@
 /** An import that the service is working on, or that ended before it changed anything. */
 
 import { formatNumber } from "../../../texts/formats.js";
-/** @import { Import, Show } from "./imports.js" */
+/** @import { Import, ShowImport } from "./imports.js" */
 import { Form } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { card } from "../../../ui/layout.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { fetchTable, layoutOptions } from "./columns.js";
+import { fetchTable, layoutFormOptions } from "./columns.js";
 import { renderAnotherFile, renderCancelButton, renderProblemAlert, renderProgressBar } from "./imports.js";
 
 /** The problems that another sheet, header row or encoding can solve. */
@@ -29,12 +29,15 @@ export function renderProgressStep(upload) {
 /**
  * Returns the function that renders why the file cannot be read, and the way on.
  * @param {Import} upload
- * @param {Show} show
+ * @param {ShowImport} showImport
  */
-export function createFailedStep(upload, show) {
+export function createFailedStep(upload, showImport) {
   const canRetry = upload.is_mine && LAYOUT_PROBLEMS.includes(upload.problem?.kind ?? "");
   const createForm = async () =>
-    new Form({ ...layoutOptions(upload, await fetchTable(upload), show), secondary: renderAnotherFile("secondary") });
+    new Form({
+      ...layoutFormOptions(upload, await fetchTable(upload), showImport),
+      secondary: renderAnotherFile("secondary"),
+    });
   const form = canRetry ? createStaticResource(createForm) : null;
   return () =>
     card(

@@ -1,4 +1,19 @@
-/** The rows of a file, by their status or by a finding. */
+/**
+ * Lists the rows of a spreadsheet of members that an officer is importing, with one person on each row.
+ * `upload` is the import (`import` is a reserved word).
+ *
+ * The rows are filtered by their `status`, which is what the import does with them, or by a "finding". A finding is a
+ * warning, rejection or question that the server has about some of the rows, such as "invalid e-mail address".
+ *
+ * Each of the file's columns has been mapped to a field of the member register, such as `email`. A row has:
+ *
+ *     number       its row number in the spreadsheet
+ *     values       the file's texts, by field
+ *     fields       the names of the fields that it changes or, if it is rejected, that are invalid
+ *     roles        the roles that it gives the person, as the server has understood them, such as "Chair, Lund"
+ *     advice       why it is rejected, if it is
+ *     member_id    null until the person is in the register
+ */
 
 /** @import { Import } from "./imports.js" */
 import { get } from "../../../api/client.js";
@@ -9,14 +24,19 @@ import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { Table } from "../../../ui/table.js";
 import { buildUrl, currentUrlWith, readQuery } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { fieldName, IMPORT_PURPOSE, pathOf } from "./imports.js";
+import { fieldName, IMPORT_PURPOSE, importPathOption } from "./imports.js";
 
 /** @typedef {Membership["ImportRowResponse"]} Row */
 /** @typedef {{status: Row["status"]} | {finding: string}} Filter */
 
 const STATUSES = /** @type {const} */ (["created", "changed", "ended", "rejected", "unchanged"]);
+/** Ended memberships and rejected rows are the most important to check. */
+const STATUSES_BY_IMPORTANCE = /** @type {const} */ (["ended", "rejected", "created", "changed", "unchanged"]);
 const PAGE_ROWS = 50;
-const MAIN_FIELDS = ["unit", "association", "joined_on", "left_on", "roles"];
+/** Where the person belongs, since when, and in what role. */
+const OVERVIEW_FIELDS = ["unit", "association", "joined_on", "left_on", "roles"];
+/** The server lists this in `fields` when the row is invalid as a whole, and not because of one field. */
+const WHOLE_ROW = "body";
 
 /** @param {Row} row */
 export const rowLabel = ({ values }) => values.name || values.member_number || values.email || t("import.nameless");
@@ -26,57 +46,90 @@ const renderPersonCell = (row) =>
   row.member_id ? html`<a href=${buildUrl(`/members/${row.member_id}`)}>${rowLabel(row)}</a>` : rowLabel(row);
 
 /**
- * Shows the cell of `field`, or else the cells that matter. A role is shown with its unit.
+ * Returns the text to show for each field.
+ *
  * @param {Row} row
- * @param {string | null} field
+ * @param {string | null} onlyField
  */
-function renderDetailsCell({ status, values, fields, roles, advice }, field) {
+function textsByField({ values, roles }, onlyField) {
   /** @type {Record<string, string>} */
-  const cells = { ...values, roles: roles.join("; ") || (field === "roles" ? (values.roles ?? "") : "") };
-  if (cells.street && cells.house_number) cells.street += ` ${cells.house_number}`;
-  const showsMainFields = status === "created" || status === "unchanged";
-  const usual = showsMainFields ? MAIN_FIELDS.filter((mainField) => cells[mainField]) : fields;
-  const shown = field ? [field] : usual.filter((usualField) => usualField !== "body");
-  const pairs = shown.map((shownField) => {
-    const label = fieldName(shownField);
-    if (shownField === "is_fee_exempt") return label;
-    return `${label}: ${cells[shownField] || "–"}`;
-  });
-  return html`<span class="anywhere">${pairs.join(" · ")}</span>${advice && html`<small class="detail">${advice}</small>`}`;
+  const texts = { ...values, roles: roles.join("; ") };
+  // If the row gives no role, the file's own text matters only in a list about roles, where it shows what was not used.
+  if (!texts.roles && onlyField === "roles") texts.roles = values.roles ?? "";
+  if (texts.street && texts.house_number) texts.street += ` ${texts.house_number}`;
+  return texts;
 }
 
 /**
- * Loads the first page of rows. Each `refetch()` appends the next page.
- * The rows are not read again after a change, because the access log records each reading.
+ * Returns the fields that matter for a row's status.
+ *
+ * @param {Row} row
+ * @param {Record<string, string>} texts
+ */
+function relevantFields(row, texts) {
+  if (row.status === "created" || row.status === "unchanged") return OVERVIEW_FIELDS.filter((field) => texts[field]);
+  return row.fields.filter((field) => field !== WHOLE_ROW);
+}
+
+/**
+ * @param {string} field
+ * @param {string | undefined} text
+ */
+function formatField(field, text) {
+  // An import can exempt a member from the fee, but never ends an exemption. So the label "Owes no fee" says it all.
+  if (field === "is_fee_exempt") return fieldName(field);
+  return `${fieldName(field)}: ${text || "–"}`;
+}
+
+/**
+ * @param {Row} row
+ * @param {string | null} onlyField
+ */
+function renderDetailsCell(row, onlyField) {
+  const texts = textsByField(row, onlyField);
+  const shownFields = onlyField ? [onlyField] : relevantFields(row, texts);
+  const details = shownFields.map((field) => formatField(field, texts[field]));
+  const advice = row.advice && html`<small class="detail">${row.advice}</small>`;
+  return html`<span class="anywhere">${details.join(" · ")}</span>${advice}`;
+}
+
+/**
+ * Starts to load the first page of rows. Calling the resource's `refetch` appends the next page, whose cursor is `next`.
+ *
+ * Members can see a log of who has read their details, and for what `purpose`. Each request adds to that log, so this
+ * is a static resource, which is not fetched again after every change.
+ *
  * @param {Import} upload
  * @param {Filter} filter
+ * @param {number} limit The size of a page.
  */
-export function loadRows(upload, filter, limit = PAGE_ROWS) {
+export function createRowsResource(upload, filter, limit = PAGE_ROWS) {
   /** @type {{items: Row[], next?: string | null}} */
-  let list = { items: [] };
+  let loaded = { items: [] };
   return createStaticResource(async () => {
-    const before = list;
-    const query = { ...filter, language, limit, ...(before.next ? { cursor: before.next } : {}) };
+    const { items: earlierRows, next: cursor } = loaded;
     const page = await get("/membership/imports/{import_id}/rows", {
-      ...pathOf(upload),
-      query,
+      ...importPathOption(upload),
+      query: { ...filter, language, limit, cursor: cursor || undefined },
       purpose: IMPORT_PURPOSE,
     });
-    list = { items: [...before.items, ...page.items], next: page.next };
-    return list;
+    loaded = { items: [...earlierRows, ...page.items], next: page.next };
+    return loaded;
   });
 }
 
 /**
- * Starts to load rows, and returns the function that renders them.
+ * Starts to load rows, and returns the function that renders their table.
+ *
  * @param {Import} upload
  * @param {Filter} filter
- * @param {string} label
- * @param {number} total
- * @param {string | null} field The only field to show for each row, or null for the usual fields.
+ * @param {string} label The table's name for screen readers.
+ * @param {number} total How many rows match the filter.
+ * @param {string | null} onlyField The field that a finding is about, or null to show each row's relevant fields.
  */
-export function createRowsTable(upload, filter, label, total, field = null) {
-  const list = loadRows(upload, filter);
+export function createRowsTable(upload, filter, label, total, onlyField = null) {
+  const rows = createRowsResource(upload, filter);
+  const loadNextPage = rows.refetch;
   /** @type {Table<Row>} */
   const table = new Table({
     label,
@@ -84,30 +137,32 @@ export function createRowsTable(upload, filter, label, total, field = null) {
     columns: [
       { label: t("import.person"), cell: renderPersonCell },
       { label: t("import.row"), cell: (row) => row.number },
-      { label: t("import.details"), cell: (row) => renderDetailsCell(row, field) },
+      { label: t("import.details"), cell: (row) => renderDetailsCell(row, onlyField) },
     ],
     empty: emptyState(t("import.no_rows")),
   });
   return () =>
-    renderResource(list, ({ items, next }) => table.render(items, { total, loadMore: next ? list.refetch : null }));
+    renderResource(rows, ({ items, next }) => table.render(items, { total, loadMore: next ? loadNextPage : null }));
 }
 
 /**
- * Starts to load the rows of the chosen tab, and returns the function that renders them.
+ * Starts to load rows, and returns the function that renders a card with a tab for each status. A tab is a link, such
+ * as `?rows=rejected`, which loads the page again.
+ *
  * @param {Import} upload
  */
 export function createRowsCard(upload) {
   const { counts } = upload;
-  const byPriority = /** @type {const} */ (["ended", "rejected", ...STATUSES]);
-  const firstWithRows = byPriority.find((rowStatus) => counts[rowStatus]);
-  const chosen = STATUSES.find((rowStatus) => rowStatus === readQuery().get("rows"));
-  const status = chosen ?? firstWithRows ?? "created";
-  const entries = STATUSES.map((rowStatus) => ({
-    label: t(`import.rows.${rowStatus}`),
-    href: currentUrlWith({ rows: rowStatus }),
-    isCurrent: rowStatus === status,
-    count: counts[rowStatus],
+  const statusInUrl = STATUSES.find((status) => status === readQuery().get("rows"));
+  const mostImportantWithRows = STATUSES_BY_IMPORTANCE.find((status) => counts[status]);
+  const shownStatus = statusInUrl ?? mostImportantWithRows ?? "created";
+  const tabLinks = STATUSES.map((status) => ({
+    label: t(`import.rows.${status}`),
+    href: currentUrlWith({ rows: status }),
+    isCurrent: status === shownStatus,
+    count: counts[status],
   }));
-  const renderRows = createRowsTable(upload, { status }, t(`import.rows.${status}`), counts[status]);
-  return () => card({}, html`${tabs(t("import.rows"), entries)}${renderRows()}`);
+  const label = t(`import.rows.${shownStatus}`);
+  const renderTable = createRowsTable(upload, { status: shownStatus }, label, counts[shownStatus]);
+  return () => card({}, html`${tabs(t("import.rows"), tabLinks)}${renderTable()}`);
 }

@@ -17,7 +17,7 @@ import { createResource, renderResource } from "../../../ui/resource.js";
 import { Table } from "../../../ui/table.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { pathOf, renderProgressBar } from "./imports.js";
+import { importPathOption, renderProgressBar } from "./imports.js";
 
 const MEGABYTE = 1_000_000;
 const MAX_MEGABYTES = 30;
@@ -56,36 +56,36 @@ function checkSize({ size }) {
 }
 
 /**
- * Uploads the file in parts, and opens its import.
+ * Uploads the file in parts, and opens its import. It never resolves, because the browser is then leaving this page.
  * @param {File} file
  * @param {Pick<Membership["ImportRequest"], "unit" | "is_fees_only">} target
- * @param {(share: number) => void} onProgress
+ * @param {(progress: number) => void} onProgress
  * @returns {Promise<never>}
  */
-async function send(file, target, onProgress) {
+async function uploadAndOpen(file, target, onProgress) {
   checkSize(file);
   const body = { id: newId(), ...target, name: file.name.slice(-200), size: file.size };
   const upload = await post("/membership/imports", { body });
   for (let offset = 0; offset < file.size; offset += upload.part_bytes) {
     onProgress(offset / file.size);
     const content = await readBase64(file.slice(offset, offset + upload.part_bytes));
-    await post("/membership/imports/{import_id}/parts", { ...pathOf(upload), body: { offset, content } });
+    await post("/membership/imports/{import_id}/parts", { ...importPathOption(upload), body: { offset, content } });
   }
   forgetUnsaved();
   location.assign(buildUrl("/members/import", { id: upload.id }));
   return new Promise(() => {});
 }
 
-/** @param {Parameters<typeof send>[1]} target */
+/** @param {Parameters<typeof uploadAndOpen>[1]} target */
 function uploadForm(target) {
   /**
    * How much of the file is sent, from 0 to 1, or null while no upload is running.
    * @type {number | null}
    */
-  let share = null;
+  let progress = null;
   /** @param {number | null} value */
   const showProgress = (value) => {
-    share = value;
+    progress = value;
     rerender();
   };
   const options = {
@@ -98,20 +98,20 @@ function uploadForm(target) {
     submitLabel: t(IS_DEMO ? "import.use_sample" : "import.upload"),
     fields: (fields) => html`
       ${IS_DEMO ? html`<p>${t("import.demo")}</p>` : fields.input("file", t("import.file"), options)}
-      ${share === null ? nothing : renderProgressBar(t("import.upload"), share)}`,
+      ${progress === null ? nothing : renderProgressBar(t("import.upload"), progress)}`,
     save: async ({ data }) => {
       const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : data.get("file");
-      if (file instanceof File) await send(file, target, showProgress).finally(() => showProgress(null));
+      if (file instanceof File) await uploadAndOpen(file, target, showProgress).finally(() => showProgress(null));
     },
   });
 }
 
 function renderHelpCard() {
-  const save = () => runMutation(() => download(SAMPLE, {}, t("import.sample_name")));
+  const downloadSample = () => runMutation(() => download(SAMPLE, {}, t("import.sample_name")));
   return card(
     { title: t("import.help") },
     html`<p>${t("import.help.columns")}</p><p>${t("import.help.existing")}</p><p>${t("import.help.fees")}</p>
-      <div>${button(t("import.sample"), save, { icon: "download" })}</div>`,
+      <div>${button(t("import.sample"), downloadSample, { icon: "download" })}</div>`,
   );
 }
 
@@ -123,7 +123,7 @@ const renderFeesHelpCard = () =>
  * @param {Unit} unit
  * @param {boolean} isFeesOnly
  */
-export function startStep(unit, isFeesOnly) {
+export function createUploadStep(unit, isFeesOnly) {
   const form = uploadForm({ unit: unit.code, is_fees_only: isFeesOnly });
   const earlier = createResource(() => getAll("/membership/imports", {}));
   /** @param {Import} upload */

@@ -1,4 +1,13 @@
-/** What a registrar can do with a member. */
+/**
+ * The actions in the menu on a person's page. They are for the registrar, the officer who maintains the member register.
+ * The person is a member, a former member (`left_on` is set), or a prospect, who is thinking of joining.
+ *
+ * A member belongs to a `unit`, which is a local branch of the party, or an association or club inside a branch.
+ * An officer's `session` has a unit too, and they can open only the members in that unit and below it.
+ *
+ * A member whose identity is protected, for example because of threats, can be pseudonymised. That erases their record,
+ * and creates a new one in their branch with only a code name (`has_code_name`), so that they are still counted.
+ */
 
 /** @import { Session } from "../../../types.js" */
 /** @import { Action } from "./layout.js" */
@@ -14,109 +23,181 @@ import { buildUrl } from "../../../ui/url.js";
 import { compareAndMerge } from "../duplicates/compare.js";
 import { t } from "../texts/index.js";
 import { PERSON_PURPOSES, personName } from "./layout.js";
-import { correct, end, move, rejoin } from "./membership.js";
+import { openCorrectionForm, openDepartureForm, openMoveForm, openRejoinForm } from "./membership.js";
 
-/** @type {(member: Member, session: Session) => Promise<unknown>} */
-function pseudonymise(member, session) {
-  const change = async () => {
-    const made = await post("/membership/members/{member_id}/pseudonymise", {
-      path: { member_id: member.id },
-      body: {},
-    });
-    // The new record belongs to the branch, so an association's officer cannot open it, and returns to the list.
-    const canOpenNewRecord = session.unit.code !== member.unit || made.unit === member.unit;
-    const done = t("person.pseudonymised", { name: made.code_name });
-    return navigateWithToast(buildUrl(canOpenNewRecord ? `/members/${made.id}` : "/members"), done);
-  };
-  const title = t("person.pseudonymise_title", { name: personName(member) });
-  const question = { title, message: t("person.pseudonymise_consequence"), confirmLabel: t("person.pseudonymise_now") };
-  return confirmAndMutate(question, change);
-}
+/** @typedef {"move" | "end" | "rejoin" | "correct" | "pseudonymise" | "merge" | "export" | "erase"} ActionName */
 
-/** @param {Member} member */
-async function merge(member) {
-  const other = await openPicker({
-    title: t("person.merge"),
-    label: t("picker.person"),
-    search: async (text) => {
-      const body = personQuery(text);
-      const isUnsearchable = !body;
-      if (isUnsearchable) return null;
-      const { items: members } = await post("/membership/members/search", { body, purpose: PERSON_PURPOSES.merge });
-      return members.filter(({ id }) => id !== member.id);
-    },
-    name: ({ contact }) => contact.name,
-    description: ({ contact, unit }) => [unitName(unit), contact.phone ?? contact.email].filter(Boolean).join(", "),
-  });
-  if (other) await compareAndMerge(member.id, other.id);
-}
-
-/** @param {Member} member */
-export function voidMerge({ id }) {
-  const confirmLabel = t("person.unmerge");
-  const change = async () => {
-    await post("/membership/members/{member_id}/merge/void", { path: { member_id: id }, body: {} });
-    return { successMessage: t("action.undone") };
-  };
-  const question = {
-    title: confirmLabel,
-    message: t("person.unmerge_consequence"),
-    confirmLabel,
-    isDestructive: false,
-  };
-  return confirmAndMutate(question, change);
-}
-
-/** @param {Member} member */
-async function endBeforeErasing(member) {
-  const question = { title: t("person.erase"), message: t("person.end_first"), confirmLabel: t("person.end") };
-  if (await confirm({ ...question, isDestructive: false })) await end(member);
-}
-
-/** @type {(name: "move" | "end" | "rejoin" | "correct" | "pseudonymise" | "merge" | "export" | "erase", run: () => unknown) => Action} */
-const action = (name, run) => ({
+/**
+ * @param {ActionName} name
+ * @param {() => unknown} run
+ * @returns {Action}
+ */
+const buildAction = (name, run) => ({
   label: t(`person.${name}`),
-  about: t(`person.about.${name}`),
+  description: t(`person.about.${name}`),
   run,
   isDestructive: ["end", "pseudonymise", "erase"].includes(name),
 });
 
 /**
- * Export and erasure, for members and prospects.
- * @param {{kind: "member" | "prospect", id: string, name: string}} person
+ * Pseudonymises the member after a confirmation, and leaves their page, which no longer exists.
+ *
+ * @param {Member} member
  * @param {Session} session
- * @param {() => unknown} [instead] What "erase" does while the person cannot be erased.
  */
-export function rightsActions(person, { scopes }, instead) {
-  const erase = async () => {
-    const erasure = await erasePerson(person);
-    if (!erasure) return;
-    const done = erasure.day ? t("person.erasure_waits", { day: formatDay(erasure.day) }) : t("person.erased");
-    await navigateWithToast(buildUrl("/members"), done);
+function pseudonymise(member, session) {
+  const question = {
+    title: t("person.pseudonymise_title", { name: personName(member) }),
+    message: t("person.pseudonymise_consequence"),
+    confirmLabel: t("person.pseudonymise_now"),
   };
+  return confirmAndMutate(question, async () => {
+    const newRecord = await post("/membership/members/{member_id}/pseudonymise", {
+      path: { member_id: member.id },
+      body: {},
+    });
+    // An officer of an association or club cannot open a record in the branch above it, and so returns to the list.
+    const hasMovedUpToBranch = newRecord.unit !== member.unit;
+    const isOutOfReach = hasMovedUpToBranch && session.unit.code === member.unit;
+    const nextPage = isOutOfReach ? "/members" : `/members/${newRecord.id}`;
+    return navigateWithToast(buildUrl(nextPage), t("person.pseudonymised", { name: newRecord.code_name }));
+  });
+}
+
+/**
+ * Lets the registrar search for a second record of the same person, and then compare and merge the two.
+ *
+ * @param {Member} member
+ */
+async function pickDuplicateAndMerge(member) {
+  const duplicate = await openPicker({
+    title: t("person.merge"),
+    label: t("picker.person"),
+    search: async (text) => {
+      const criteria = personQuery(text);
+      if (!criteria) return null; // The text is too short or incomplete.
+      const purpose = PERSON_PURPOSES.merge; // Members see this in the log of who has read their details.
+      const { items: hits } = await post("/membership/members/search", { body: criteria, purpose });
+      return hits.filter(({ id }) => id !== member.id);
+    },
+    name: ({ contact }) => contact.name,
+    description: ({ contact, unit }) => [unitName(unit), contact.phone ?? contact.email].filter(Boolean).join(", "),
+  });
+  if (duplicate) await compareAndMerge(member.id, duplicate.id);
+}
+
+/**
+ * Undoes a merge after a confirmation.
+ *
+ * @param {Member} member The record that was merged into another.
+ */
+export function unmerge(member) {
+  const question = {
+    title: t("person.unmerge"),
+    message: t("person.unmerge_consequence"),
+    confirmLabel: t("person.unmerge"),
+    isDestructive: false,
+  };
+  return confirmAndMutate(question, async () => {
+    await post("/membership/members/{member_id}/merge/void", { path: { member_id: member.id }, body: {} });
+    return { successMessage: t("action.undone") };
+  });
+}
+
+/**
+ * Explains that a current member cannot be erased, and offers to end the membership first.
+ *
+ * @param {Member} member
+ */
+async function offerToEndMembership(member) {
+  const question = {
+    title: t("person.erase"),
+    message: t("person.end_first"),
+    confirmLabel: t("person.end"),
+    isDestructive: false,
+  };
+  if (await confirm(question)) await openDepartureForm(member);
+}
+
+/** @typedef {{kind: "member" | "prospect", id: string, name: string}} Person */
+
+/**
+ * Erases a former member or a prospect after a confirmation, and returns to the list of members.
+ *
+ * @param {Person} person
+ */
+async function eraseAndLeavePage(person) {
+  const erasure = await erasePerson(person);
+  if (!erasure) return; // The user cancelled, or has been shown an error.
+  // For 14 days after a departure was recorded, the server only schedules the erasure, in case the departure was false.
+  const scheduledDay = erasure.day;
+  const message = scheduledDay ? t("person.erasure_waits", { day: formatDay(scheduledDay) }) : t("person.erased");
+  await navigateWithToast(buildUrl("/members"), message);
+}
+
+/**
+ * Returns the actions for a person's data protection rights: to get a copy of their data, and to be erased.
+ *
+ * @param {Person} person
+ * @param {Session} session
+ * @param {() => unknown} onErase What the action "Erase" does.
+ */
+export function exportAndEraseActions(person, { scopes }, onErase = () => eraseAndLeavePage(person)) {
+  const actions = [];
+  if (scopes.includes("membership:personal")) actions.push(buildAction("export", () => exportPerson(person)));
+  if (scopes.includes("membership:erase")) actions.push(buildAction("erase", onErase));
+  return actions;
+}
+
+/**
+ * @param {Member} member
+ * @param {Session} session
+ */
+function currentMemberActions(member, session) {
+  const actions = [
+    buildAction("move", () => openMoveForm(member, session)),
+    buildAction("end", () => openDepartureForm(member)),
+  ];
+  // The other actions concern the person's details, and a record with a code name has none.
+  if (member.has_code_name) return actions;
+  /** @type {Person} */
+  const person = { kind: "member", id: member.id, name: personName(member) };
   return [
-    ...(scopes.includes("membership:personal") ? [action("export", () => exportPerson(person))] : []),
-    ...(scopes.includes("membership:erase") ? [action("erase", instead ?? erase)] : []),
+    ...actions,
+    buildAction("correct", () => openCorrectionForm(member)),
+    buildAction("merge", () => pickDuplicateAndMerge(member)),
+    buildAction("pseudonymise", () => pseudonymise(member, session)),
+    ...exportAndEraseActions(person, session, () => offerToEndMembership(member)),
   ];
 }
 
-/** @type {(member: Member, session: Session) => Action[]} */
-export function memberActions(member, session) {
-  if (!session.scopes.includes("membership:write")) return [];
-  const { id, left_on: leftOn } = member;
+/**
+ * @param {Member} member
+ * @param {Session} session
+ * @param {string} leftOn
+ */
+function formerMemberActions(member, session, leftOn) {
+  if (member.has_code_name) return [];
   const actions = [];
-  if (!leftOn)
-    actions.push(
-      action("move", () => move(member, session)),
-      action("end", () => end(member)),
-    );
-  else if (member.reason !== "death" && !member.has_code_name)
-    actions.push(action("rejoin", () => rejoin(member, session, leftOn)));
-  if (member.has_code_name) return actions;
-  actions.push(action("correct", () => correct(member)));
-  actions.push(action("merge", () => merge(member)));
-  if (!leftOn) actions.push(action("pseudonymise", () => pseudonymise(member, session)));
-  // Only a former member can be erased.
-  const insteadOfErasing = leftOn ? undefined : () => endBeforeErasing(member);
-  return [...actions, ...rightsActions({ kind: "member", id, name: personName(member) }, session, insteadOfErasing)];
+  if (member.reason !== "death") actions.push(buildAction("rejoin", () => openRejoinForm(member, session, leftOn)));
+  /** @type {Person} */
+  const person = { kind: "member", id: member.id, name: personName(member) };
+  return [
+    ...actions,
+    buildAction("correct", () => openCorrectionForm(member)),
+    buildAction("merge", () => pickDuplicateAndMerge(member)),
+    ...exportAndEraseActions(person, session),
+  ];
+}
+
+/**
+ * @param {Member} member
+ * @param {Session} session
+ * @returns {Action[]}
+ */
+export function memberActions(member, session) {
+  const isRegistrar = session.scopes.includes("membership:write");
+  if (!isRegistrar) return [];
+  if (member.left_on) return formerMemberActions(member, session, member.left_on);
+  return currentMemberActions(member, session);
 }

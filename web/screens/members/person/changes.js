@@ -30,7 +30,7 @@ export async function saveChanges({ revision }, before, after, send) {
  * The details as the form shows them.
  * @type {(contact: Contact) => Contact}
  */
-export const shownContact = ({ name, phone, email }) => ({ name, email, phone: phone && formatPhone(phone) });
+export const contactAsInForm = ({ name, phone, email }) => ({ name, email, phone: phone && formatPhone(phone) });
 
 /** @type {(fields: Fields, contact: Contact, emailHint?: string) => unknown} */
 export const renderContactFields = (fields, { name, phone, email }, hint) => html`
@@ -39,7 +39,7 @@ export const renderContactFields = (fields, { name, phone, email }, hint) => htm
   ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, hint, errorMessage: t("form.email") })}`;
 
 /** @param {Values} values */
-export const contactIn = (values) => ({
+export const readContactFields = (values) => ({
   name: values.text("name"),
   phone: values.optional("phone"),
   email: values.optional("email"),

@@ -1,7 +1,19 @@
-/** A member's details, and the forms that change them. */
+/**
+ * The card "Details" on a member's page, and the dialog in which an officer edits those details.
+ *
+ * The server sets the parts of `member` that the officer may not see to null:
+ *
+ * - `to_call` is what is needed to phone or write to the member: the phone number and e-mail address, and whether they
+ *   may be used. Officers who contact members get it.
+ * - `personal` has the name, the contact details, the postal address, the personal (national identity) number and the
+ *   "background": date of birth, gender and trade union. Only the registrar, who maintains the member register, gets it.
+ *
+ * `interests` and `competences` are tags, such as "housing", whose choices and labels come from the party's `vocabulary`.
+ * `programme` is the party's configuration. It may have a single language, and its country may have no personal numbers.
+ */
 
 /** @import { Content } from "../../../types.js" */
-/** @import { Fields } from "../../../ui/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Member } from "./membership.js" */
 /** @import { Vocabulary } from "../../../features/members/vocabulary.js" */
 import { patch } from "../../../api/client.js";
@@ -18,49 +30,55 @@ import { card, descriptionList, tag } from "../../../ui/layout.js";
 import { rerender } from "../../../ui/render.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { contactIn, renderContactFields, saveChanges, shownContact } from "./changes.js";
+import { contactAsInForm, readContactFields, renderContactFields, saveChanges } from "./changes.js";
 import { mayChange, PERSON_PURPOSES, personName, renderContactFacts, renderTextButton } from "./layout.js";
 
 /** @typedef {Membership["PersonalResponse"]} Personal */
 /** @typedef {Membership["RevisedMemberPatch"]} Patch */
+/** @typedef {"street" | "postal_code" | "city" | "personal_number" | "member_number"} TextFieldName */
 
-const TEXTS = /** @type {const} */ (["street", "postal_code", "city", "personal_number", "member_number"]);
+const HAS_PERSONAL_NUMBERS = isInUse("personal_number");
 
-let isNumberShown = false;
-
-/** @type {(member: Member) => (body: Patch) => Promise<{revision: string}>} */
-const patcherOf = (member) => (body) =>
-  patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose: PERSON_PURPOSES.change });
+/** Every link loads a new page, so this starts as false for each member. */
+let isPersonalNumberShown = false;
 
 /**
  * The number stays off the screen until it is asked for, since others may be looking.
+ *
  * @param {string} number
  */
 function renderPersonalNumber(number) {
   const toggle = () => {
-    isNumberShown = !isNumberShown;
+    isPersonalNumberShown = !isPersonalNumberShown;
     rerender();
   };
-  const label = t(isNumberShown ? "person.hide" : "person.show");
-  return html`${isNumberShown ? `${formatPersonalNumber(number)} ` : nothing}${renderTextButton(label, toggle, t("person.personal_number"))}`;
+  const shownNumber = isPersonalNumberShown ? `${formatPersonalNumber(number)} ` : nothing;
+  const label = t(isPersonalNumberShown ? "person.hide" : "person.show");
+  return html`${shownNumber}${renderTextButton(label, toggle, t("person.personal_number"))}`;
 }
 
 /**
- * Officers and imports may register a child, so the page reminds them of the guardian.
- * @param {Personal["birth_date"]} born
+ * A child can be registered as a member, so the card reminds the officer that a guardian must have agreed.
+ *
+ * @param {Personal["birth_date"]} birthDate
  */
-function minimumAgeWarning(born) {
+function minimumAgeWarning(birthDate) {
   const age = programme.minimum_age;
-  const latestBirth = `${Number(today().slice(0, 4)) - age}${today().slice(4)}`;
-  return born && born > latestBirth ? t("person.too_young", { age }) : null;
+  // On 2026-05-03, with a minimum age of 13, the latest birth date is 2013-05-03.
+  const latestBirthYear = Number(today().slice(0, 4)) - age;
+  const latestBirthDate = `${latestBirthYear}${today().slice(4)}`;
+  return birthDate && birthDate > latestBirthDate ? t("person.too_young", { age }) : null;
 }
 
-/** @type {(personal: Personal) => [string, Content][]} */
-function renderPersonalFacts({ language, ...personal }) {
+/**
+ * @param {Personal} personal
+ * @returns {[string, Content][]} Labels and values. The card leaves out a label whose value is empty.
+ */
+function renderPersonalFacts(personal) {
   const address = addressLines(personal).join("\n");
   return [
     [t("person.address"), address && html`<span class="prose">${address}</span>`],
-    [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(language)) : null],
+    [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(personal.language)) : null],
     [t("person.personal_number"), personal.personal_number && renderPersonalNumber(personal.personal_number)],
     ...backgroundFacts(personal),
     [t("person.age"), minimumAgeWarning(personal.birth_date)],
@@ -68,90 +86,144 @@ function renderPersonalFacts({ language, ...personal }) {
   ];
 }
 
-/** @param {Member} member */
-function renderFee({ paid_until: day, status, is_fee_exempt }) {
-  if (is_fee_exempt && status === "member") return t("fees.list.exempt");
-  if (!day) return null;
-  const isUnpaid = day < addDays(today(), -programme.fees.grace_days) && status === "member";
-  const values = { day: formatDay(day) };
-  return isUnpaid ? tag(t("calls.fee_lapsed", values), "warning") : t("person.paid", values);
+/**
+ * The membership fee counts as unpaid once a grace period has passed after the last day that was paid for.
+ *
+ * @param {Member} member
+ */
+function renderFee({ paid_until: paidUntil, status, is_fee_exempt }) {
+  const isCurrentMember = status === "member";
+  if (is_fee_exempt && isCurrentMember) return t("fees.list.exempt");
+  if (!paidUntil) return null;
+  const day = formatDay(paidUntil);
+  const hasGracePeriodPassed = paidUntil < addDays(today(), -programme.fees.grace_days);
+  if (hasGracePeriodPassed && isCurrentMember) return tag(t("calls.fee_lapsed", { day }), "warning");
+  return t("person.paid", { day });
 }
+
+/** @param {{id: string, name: string | null} | null} member */
+const renderMemberLink = (member) =>
+  member && html`<a href=${buildUrl(`/members/${member.id}`)}>${personName(member)}</a>`;
 
 /**
  * @param {Member} member
  * @param {Vocabulary} vocabulary
- * @param {string[]} scopes
+ * @param {string[]} scopes The officer's permissions.
  */
 export function renderDetailsCard(member, vocabulary, scopes) {
-  const { mentor, recruiter, personal, mail_opt_out_on: optedOut } = member;
+  const { personal, mail_opt_out_on: optOutDay } = member;
   const title = t("person.details");
-  const change = renderTextButton(t("person.change"), () => changeDetails(member, vocabulary), title);
-  const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
-  const list = descriptionList([
-    [t("person.joined"), `${joined}, ${t(`person.source.${member.source}`).toLowerCase()}`],
-    [
-      t("person.recruiter"),
-      recruiter && html`<a href=${buildUrl(`/members/${recruiter.id}`)}>${personName(recruiter)}</a>`,
-    ],
+  const editButton = renderTextButton(t("person.change"), () => openDetailsForm(member, vocabulary), title);
+  const joiningDay = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
+  const howRecruited = t(`person.source.${member.source}`).toLowerCase();
+  const personalFacts = personal ? renderPersonalFacts(personal) : [];
+  const facts = descriptionList([
+    [t("person.joined"), `${joiningDay}, ${howRecruited}`],
+    [t("person.recruiter"), renderMemberLink(member.recruiter)],
     ...renderContactFacts(member.to_call),
-    [t("person.mail_opt_out"), optedOut && t("person.mail_opt_out_recorded", { day: formatDay(optedOut) })],
-    ...(personal ? renderPersonalFacts(personal) : []),
+    [t("person.mail_opt_out"), optOutDay && t("person.mail_opt_out_recorded", { day: formatDay(optOutDay) })],
+    ...personalFacts,
     [t("calls.fee"), renderFee(member)],
     vocabulary.fact("interests", member.interests),
     vocabulary.fact("competences", member.competences),
-    [t("calls.mentor"), mentor && html`<a href=${buildUrl(`/members/${mentor.id}`)}>${personName(mentor)}</a>`],
+    [t("calls.mentor"), renderMemberLink(member.mentor)],
   ]);
-  return card({ title, actions: mayChange(scopes) && change }, list);
+  return card({ title, actions: mayChange(scopes) && editButton }, facts);
 }
 
-/** @type {(fields: Fields, member: Member, personal: Personal) => Content} */
-function renderPersonalFields(fields, member, personal) {
-  /** @type {(name: (typeof TEXTS)[number], options: Parameters<Fields["input"]>[2]) => Content} */
-  const input = (name, options) =>
+/**
+ * Renders the part of the form that only the registrar gets.
+ *
+ * @param {Fields} fields
+ * @param {Member} member
+ * @param {Personal} personal
+ */
+function renderRegistrarFields(fields, member, personal) {
+  /**
+   * @param {TextFieldName} name
+   * @param {Parameters<Fields["input"]>[2]} options
+   */
+  const textField = (name, options) =>
     fields.input(name, t(`person.${name}`), { value: personal[name], isOptional: true, ...options });
-  const paid = { type: "date", value: member.paid_until, isOptional: true, errorMessage: t("person.paid_invalid") };
+  const paidUntilOptions = {
+    type: "date",
+    value: member.paid_until,
+    isOptional: true,
+    errorMessage: t("person.paid_invalid"),
+  };
+  const unionConsentLabel = t("background.consent"); // Storing somebody's trade union needs their consent.
   return html`
     <div class="columns wide">
       <div class="stack">
-        ${renderContactFields(fields, shownContact(personal), t("person.email_hint"))} ${input("street", { maxLength: 200 })}
+        ${renderContactFields(fields, contactAsInForm(personal), t("person.email_hint"))} ${textField("street", { maxLength: 200 })}
         <div class="columns">
-          ${input("postal_code", { errorMessage: t("person.postal_code_invalid") })} ${input("city", { maxLength: 200 })}
+          ${textField("postal_code", { errorMessage: t("person.postal_code_invalid") })} ${textField("city", { maxLength: 200 })}
         </div>
         ${countryField(fields, personal.country)}
         ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
-        ${fields.input("paid_until", t("person.paid_until"), paid)}
+        ${fields.input("paid_until", t("person.paid_until"), paidUntilOptions)}
       </div>
       <div class="stack">
-        ${isInUse("personal_number") ? input("personal_number", { errorMessage: t("person.personal_number_invalid") }) : nothing}
-        ${input("member_number", { maxLength: 40 })} ${renderBackgroundFields(fields, personal, t("background.consent"))}
+        ${HAS_PERSONAL_NUMBERS ? textField("personal_number", { errorMessage: t("person.personal_number_invalid") }) : nothing}
+        ${textField("member_number", { maxLength: 40 })} ${renderBackgroundFields(fields, personal, unionConsentLabel)}
       </div>
     </div>`;
 }
 
 /**
- * A registrar changes everything, and a welcome officer the interests and competences.
+ * Returns what the user has entered in the fields of `renderRegistrarFields`. An empty or absent field gives null.
+ *
+ * @param {Values} values
+ * @param {Personal} personal
+ */
+function readRegistrarFields(values, personal) {
+  const names = ["street", "postal_code", "city", "member_number", "country", "language", "paid_until"];
+  if (HAS_PERSONAL_NUMBERS) names.push("personal_number");
+  const plainValues = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
+  return { ...readContactFields(values), ...plainValues, ...backgroundIn(values, personal) };
+}
+
+/**
+ * Returns what the form gives if the user changes nothing. Saving sends only the values that differ from these, so they
+ * are as the form shows them: for example, the phone number "+46701740631" is "070-174 06 31".
+ *
+ * @param {Member} member
+ */
+function initialValues({ personal, interests, competences, paid_until }) {
+  const contact = personal ? contactAsInForm(personal) : {};
+  const language = HAS_LANGUAGES ? knownLanguage(personal?.language) : null;
+  return /** @type {Patch} */ ({ ...personal, ...contact, interests, competences, paid_until, language });
+}
+
+/**
+ * An officer who does not get `personal` can edit only the interests and competences.
+ *
  * @param {Member} member
  * @param {Vocabulary} vocabulary
  */
-function changeDetails(member, vocabulary) {
-  const { personal, interests, competences, paid_until } = member;
-  const language = HAS_LANGUAGES ? knownLanguage(personal?.language) : null;
-  const before = { ...personal, ...(personal && shownContact(personal)), interests, competences, paid_until, language };
+function openDetailsForm(member, vocabulary) {
+  const { personal, interests, competences } = member;
+  const before = initialValues(member);
+  const purpose = PERSON_PURPOSES.change; // The member sees this in the log of who has read their details.
+  /** @param {Patch} body */
+  const sendPatch = (body) =>
+    patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose });
   return openFormDialog({
     title: t("person.change_details"),
     isWide: true,
+    // "person_registered" means that another member already has these details.
     formatError: ({ code }) => (code === "person_registered" ? t("person.taken") : undefined),
-    fields: (fields) => html`${personal ? renderPersonalFields(fields, member, personal) : nothing}
+    fields: (fields) => html`${personal ? renderRegistrarFields(fields, member, personal) : nothing}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     save: (values) => {
-      const names = [...TEXTS, "country", "language", "paid_until"].filter(isInUse);
-      const texts = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
+      const registrarValues = personal ? readRegistrarFields(values, personal) : {};
       const after = {
-        ...(personal && { ...contactIn(values), ...texts, ...backgroundIn(values, personal) }),
+        ...registrarValues,
+        // The checked tags keep their stored order, so that a different order does not count as a change.
         interests: wordsAfter(interests, values.all("interests")),
         competences: wordsAfter(competences, values.all("competences")),
       };
-      return saveChanges(member, /** @type {Patch} */ (before), after, patcherOf(member));
+      return saveChanges(member, before, after, sendPatch);
     },
   });
 }

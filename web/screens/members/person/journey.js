@@ -15,10 +15,10 @@ const NEW_MEMBER_DAYS = 366;
  * `meanwhile` is what a step says until it is done, such as its due date.
  * @type {(title: string, doneOn: string | null | undefined, meanwhile?: string | null) => Step}
  */
-export const step = (title, doneOn, meanwhile) => ({
+export const buildStep = (title, doneOn, meanwhile) => ({
   title,
   isDone: Boolean(doneOn),
-  about: doneOn ? formatDay(doneOn) : meanwhile || t("person.not_yet"),
+  description: doneOn ? formatDay(doneOn) : meanwhile || t("person.not_yet"),
 });
 
 /** @type {(key: "person.offered" | "person.due" | "person.tried", day: string | null | undefined) => string | null} */
@@ -37,7 +37,7 @@ export function renderJourneySteps(journey, member, scopes, unit) {
   const due = (/** @type {string | null | undefined} */ day) => (isUnderWay ? dated("person.due", day) : null);
   /** @type {(title: string, state: Membership["Step"] | null) => Step} */
   const training = (title, state) =>
-    step(title, state?.completed_on, dated("person.offered", state?.offered_on) ?? due(state?.due_on));
+    buildStep(title, state?.completed_on, dated("person.offered", state?.offered_on) ?? due(state?.due_on));
   const mayInvite = !member.left_on && (scopes.includes("mail:invite") || scopes.includes("mail:send"));
   const mayOfferCourse = mayInvite && (scopes.includes("training:offer") || scopes.includes("training:write"));
   /** @type {(base: Step, invite: typeof inviteToActivity, isAllowed: boolean) => Step} */
@@ -48,26 +48,26 @@ export function renderJourneySteps(journey, member, scopes, unit) {
   const call = journey.welcome_call;
   const owed = programme.obligations;
   const steps = [
-    { ...step(t("person.joined"), journey.joined_on, t("person.unknown_day")), isDone: true },
+    { ...buildStep(t("person.joined"), journey.joined_on, t("person.unknown_day")), isDone: true },
     call &&
-      step(t("person.welcome_call"), call.completed_on, dated("person.tried", call.called_on) ?? due(call.due_on)),
+      buildStep(t("person.welcome_call"), call.completed_on, dated("person.tried", call.called_on) ?? due(call.due_on)),
     owed.digital_introduction && training(t("calls.introduction"), journey.introduction),
     owed.member_education &&
       withInvitation(training(t("person.education"), journey.education), inviteToCourse, mayOfferCourse),
-    withInvitation(step(t("person.first_activity"), journey.first_activity_on), inviteToActivity, mayInvite),
-    step(t("calls.task"), journey.first_task_on),
+    withInvitation(buildStep(t("person.first_activity"), journey.first_activity_on), inviteToActivity, mayInvite),
+    buildStep(t("calls.task"), journey.first_task_on),
   ];
   /**
    * "Not yet" would be wrong for a former member, and for a member whose past is unknown.
    * @param {Step} journeyStep
    */
-  const aboutOf = ({ isDone, about }) => {
+  const descriptionOf = ({ isDone, description }) => {
     if (member.left_on && !isDone) return "–";
-    if (journey.has_unknown_past && about === t("person.not_yet")) return t("person.unknown");
-    return about;
+    if (journey.has_unknown_past && description === t("person.not_yet")) return t("person.unknown");
+    return description;
   };
   const shown = steps
     .filter((journeyStep) => !!journeyStep)
-    .map((journeyStep) => ({ ...journeyStep, about: aboutOf(journeyStep) }));
+    .map((journeyStep) => ({ ...journeyStep, description: descriptionOf(journeyStep) }));
   return renderStepList(shown, isUnderWay);
 }

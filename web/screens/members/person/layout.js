@@ -14,9 +14,10 @@ import { t } from "../texts/index.js";
 
 await loadStyles(new URL("person.css", import.meta.url));
 
-/** @typedef {{label: string, about: string, run: () => unknown, isDestructive: boolean}} Action */
-/** @typedef {{title: string, about: Content, isDone: boolean, action?: Content}} Step */
+/** @typedef {{label: string, description: string, run: () => unknown, isDestructive: boolean}} Action */
+/** @typedef {{title: string, description: Content, isDone: boolean, action?: Content}} Step */
 
+/** The reasons that a person sees in the log of who has read their details. */
 export const PERSON_PURPOSES = {
   read: storedText("purpose.person"),
   change: storedText("purpose.correction"),
@@ -32,9 +33,9 @@ export const mayChange = (scopes) => scopes.includes("membership:welcome") || sc
 /** @param {{name: string | null}} person */
 export const personName = ({ name }) => name ?? t("calls.unnamed");
 
-/** @type {(label: string, onClick: () => unknown, about: string) => Content} */
-export const renderTextButton = (label, onClick, about) =>
-  html`<button class="text-button" type="button" aria-label="${label}: ${about}" @click=${onClick}>${label}</button>`;
+/** @type {(label: string, onClick: () => unknown, ariaContext: string) => Content} */
+export const renderTextButton = (label, onClick, ariaContext) =>
+  html`<button class="text-button" type="button" aria-label="${label}: ${ariaContext}" @click=${onClick}>${label}</button>`;
 
 /** @type {(colour: "info" | "warning", text: string, action?: Content) => Content} */
 export const renderBanner = (colour, text, action) =>
@@ -45,13 +46,13 @@ export const renderBanner = (colour, text, action) =>
  * @template T
  * @param {Resource<T>} profile
  * @param {string} title
- * @param {(person: T) => Content} view
+ * @param {(person: T) => Content} renderPerson
  */
-export function renderPersonPage(profile, title, view) {
+export function renderPersonPage(profile, title, renderPerson) {
   const { value, error } = profile;
   if (hasErrorCode(error, "forbidden")) return messagePage(t("person.hidden"), t("person.hidden_about"));
   if (hasErrorCode(error, "not_found")) return messagePage(t("person.gone"), t("person.gone_about"));
-  return value ? renderResource(profile, view) : page({ title }, renderResource(profile, view));
+  return value ? renderResource(profile, renderPerson) : page({ title }, renderResource(profile, renderPerson));
 }
 
 /**
@@ -62,7 +63,7 @@ export function renderStepList(steps, isUnderWay) {
   const next = isUnderWay ? steps.find((step) => !step.isDone) : undefined;
   const entries = steps.map(
     (step) => html`<li class=${step.isDone ? "done" : ""} aria-current=${step === next ? "step" : nothing}>
-      <b>${step.title}</b><small class="soft">${step.about}</small>${step.isDone ? nothing : step.action}</li>`,
+      <b>${step.title}</b><small class="soft">${step.description}</small>${step.isDone ? nothing : step.action}</li>`,
   );
   return html`<ol class="journey" aria-label=${t("person.journey")}>${entries}</ol>`;
 }
@@ -72,9 +73,9 @@ export const renderPersonColumns = (steps, cards, history) =>
   html`<div class="person-columns">${card({}, steps)}<div class="stack">${cards}</div>${history}</div>`;
 
 /** @param {Action} action */
-const renderActionButton = ({ label, about, run, isDestructive }) =>
+const renderActionButton = ({ label, description, run, isDestructive }) =>
   html`<button class="ds-button" type="button" data-variant="tertiary" data-color=${isDestructive ? "danger" : "accent"}
-    @click=${run}><span>${label} <small class="detail">${about}</small></span></button>`;
+    @click=${run}><span>${label} <small class="detail">${description}</small></span></button>`;
 
 /**
  * The buttons beside the name.
@@ -86,11 +87,14 @@ export function headingButtons(session, actions, person) {
   const email = person?.email_bounced ? null : person?.contact?.email;
   const canCall = person && session.scopes.includes("membership:welcome");
   const call = () => person && openPerson(person, session);
-  const write = email && button(t("person.write"), mailUrl(email), { icon: "mail" });
-  const record = canCall && button(t("person.record_call"), call, { variant: "primary", icon: "phone" });
+  const writeButton = email && button(t("person.write"), mailUrl(email), { icon: "mail" });
+  const recordCallButton = canCall && button(t("person.record_call"), call, { variant: "primary", icon: "phone" });
   const destructiveLast = [...actions].sort((a, b) => Number(a.isDestructive) - Number(b.isDestructive));
   // There is one main button. If it records a call, the button for writing moves to "More options".
-  return { actions: record || write, menuItems: [record && write, ...destructiveLast.map(renderActionButton)] };
+  return {
+    actions: recordCallButton || writeButton,
+    menuItems: [recordCallButton && writeButton, ...destructiveLast.map(renderActionButton)],
+  };
 }
 
 /**
@@ -102,12 +106,12 @@ export function renderContactFacts(person) {
   if (!person) return [];
   const { phone, email } = person.contact ?? {};
   const missing = html`<span class="soft">${t("calls.no_contact")}</span>`;
-  const refused = html`${phone && formatPhone(phone)} ${tag(t("calls.do_not_call"), "danger")}`;
+  const doNotCallPhone = html`${phone && formatPhone(phone)} ${tag(t("calls.do_not_call"), "danger")}`;
   const bounced = html`${email} ${tag(t("calls.bounced"), "warning")}`;
   const usablePhone = phone ? phoneLink(phone) : missing;
   const usableEmail = email ? mailLink(email) : missing;
   return [
-    [t("calls.phone"), person.do_not_call ? refused : usablePhone],
+    [t("calls.phone"), person.do_not_call ? doNotCallPhone : usablePhone],
     [t("calls.email"), person.email_bounced ? bounced : usableEmail],
   ];
 }

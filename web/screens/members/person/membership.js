@@ -50,31 +50,31 @@ function sourceField(fields, value) {
 }
 
 /** @param {Member["held_roles"]} roles */
-const renderEndingBanner = (roles) =>
+const renderEndingRolesBanner = (roles) =>
   roles.length ? renderBanner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") })) : nothing;
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
-export async function move(member, session) {
-  const home = await pickHome(t("person.move"), session, member.unit, { code: PARTY, name: t("roles.party") });
-  if (!home) return;
-  const newUnitAndAbove = [home.code, ...home.ancestors];
+export async function openMoveForm(member, session) {
+  const newUnit = await pickHome(t("person.move"), session, member.unit, { code: PARTY, name: t("roles.party") });
+  if (!newUnit) return;
+  const newUnitAndAbove = [newUnit.code, ...newUnit.ancestors];
   const isWithinReach = newUnitAndAbove.includes(session.unit.code);
-  if (!isWithinReach) return askForMove(member, home);
+  if (!isWithinReach) return askForMove(member, newUnit);
   // The move ends the member's roles in all other units, and it then gets no undo.
-  const ending = currentRoles(member).filter(({ unit }) => !newUnitAndAbove.includes(unit));
+  const endingRoles = currentRoles(member).filter(({ unit }) => !newUnitAndAbove.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
   return openFormDialog({
-    title: t("person.move_to", { name: personName(member), unit: home.name }),
+    title: t("person.move_to", { name: personName(member), unit: newUnit.name }),
     submitLabel: t("person.move"),
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
-      ${renderEndingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
+      ${renderEndingRolesBanner(endingRoles)} ${endingRoles.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
     save: async (values) => {
       const on = values.text("on");
-      const { revision } = await send({ unit: home.code, on, revision: member.revision });
-      const successMessage = t("person.moved", { unit: home.name });
-      return ending.length
+      const { revision } = await send({ unit: newUnit.code, on, revision: member.revision });
+      const successMessage = t("person.moved", { unit: newUnit.name });
+      return endingRoles.length
         ? { successMessage }
         : { successMessage, undo: () => send({ unit: member.unit, on, revision }) };
     },
@@ -86,7 +86,7 @@ const voidDeparture = (member, left_on, revision) =>
   post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
 
 /** @param {Member} member */
-export const end = (member) =>
+export const openDepartureForm = (member) =>
   openFormDialog({
     title: t("person.end_of", { name: personName(member) }),
     submitLabel: t("person.end"),
@@ -98,7 +98,7 @@ export const end = (member) =>
         max: today(),
         hint: t("person.left_on_hint"),
       })}
-      <p>${t("person.end_consequence")}</p>${renderEndingBanner(currentRoles(member))}`,
+      <p>${t("person.end_consequence")}</p>${renderEndingRolesBanner(currentRoles(member))}`,
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
       const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
@@ -110,7 +110,7 @@ export const end = (member) =>
  * Voids a departure that was a mistake, so that the same membership continues.
  * @type {(member: Member, leftOn: string) => unknown}
  */
-export function restore(member, leftOn) {
+export function restoreMembership(member, leftOn) {
   const message = t("person.restore_consequence", { name: personName(member), day: formatDay(leftOn) });
   const confirmLabel = t("person.restore");
   const change = async () => {
@@ -125,7 +125,7 @@ export function restore(member, leftOn) {
  * Starts a new membership for a former member.
  * @type {(member: Member, session: Session, leftOn: string) => unknown}
  */
-export function rejoin(member, session, leftOn) {
+export function openRejoinForm(member, session, leftOn) {
   let { unit } = member;
   const choose = async () => {
     unit = (await pickHome(t("person.other_home"), session))?.code ?? unit;
@@ -148,7 +148,7 @@ export function rejoin(member, session, leftOn) {
 }
 
 /** @param {Member} member */
-export function correct(member) {
+export function openCorrectionForm(member) {
   const { joined_on, source, left_on, reason } = member;
   const left = left_on && reason ? { left_on, reason } : null;
   return openFormDialog({
@@ -169,7 +169,11 @@ export function correct(member) {
   });
 }
 
-/** @param {Member} member */
+/**
+ * Records that the party has verified who a member is, after they joined through the public form.
+ *
+ * @param {Member} member
+ */
 export function confirmMember(member) {
   const message = t("person.confirm_consequence", { name: personName(member) });
   const confirmLabel = t("person.confirm");

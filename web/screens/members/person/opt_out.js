@@ -33,5 +33,5 @@ function recordOptOut(id) {
 export function optOutActions(member, scopes) {
   if (!mayChange(scopes) || member.left_on || member.has_code_name) return [];
   const run = () => recordOptOut(member.id);
-  return [{ label: t("person.opt_out"), about: t("person.opt_out_about"), run, isDestructive: false }];
+  return [{ label: t("person.opt_out"), description: t("person.opt_out_about"), run, isDestructive: false }];
 }

@@ -1,6 +1,20 @@
-/** A member's page. The service leaves out what the officer's roles may not see. */
+/**
+ * `/members/{id}`: the page on which an officer of the party sees one member. The server leaves out what the officer's
+ * `scopes` (permissions) do not cover.
+ *
+ * The usual page has banners, a few cards, the history, and the "journey": a new member's steps from joining, through a
+ * welcome call and courses, to a first task. A former member (`left_on` is set) has the same page. Three kinds of record
+ * get a shorter page instead:
+ *
+ *     status "merged"    a duplicate, which has been merged into the record `merged_into`
+ *     status "erased"    the person's data has been deleted
+ *     has_code_name      the person's identity is protected, so the record has a code name and no personal details
+ *
+ * `member.to_call` has the phone number and e-mail address, and whether they may be used. For example, it says whether
+ * mail to the address bounces. It is null for an officer who may not see contact details.
+ */
 
-/** @import { Content, Screen, Session } from "../../../types.js" */
+/** @import { Screen, Session } from "../../../types.js" */
 /** @import { Member } from "./membership.js" */
 import { get, post } from "../../../api/client.js";
 import { Vocabulary } from "../../../features/members/vocabulary.js";
@@ -12,7 +26,7 @@ import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
 import { createPersonHistoryCard } from "../history.js";
 import { t } from "../texts/index.js";
-import { memberActions, voidMerge } from "./actions.js";
+import { memberActions, unmerge } from "./actions.js";
 import { renderBounceBanner } from "./bounce.js";
 import { createCoursesCard, renderHeldRolesCard } from "./cards.js";
 import { renderDetailsCard } from "./details.js";
@@ -25,98 +39,150 @@ import {
   renderPersonColumns,
   renderPersonPage,
 } from "./layout.js";
-import { confirmMember, restore } from "./membership.js";
+import { confirmMember, restoreMembership } from "./membership.js";
 import { optOutActions } from "./opt_out.js";
 
-/** @type {(member: Member, canWrite: boolean) => Content} */
-function renderBanners(member, canWrite) {
-  const { left_on: leftOn, erases_on: erasesOn, reason } = member;
-  const all = member.has_code_name ? [renderBanner("info", t("person.has_code_name"))] : [];
-  if (leftOn) {
-    const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
-    all.push(
-      renderBanner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing),
-    );
-  }
-  if (erasesOn) {
-    // The person's own waiting application postpones the erasure beyond its day.
-    const when = erasesOn < today() ? t("person.erases_soon") : t("person.erases_on", { day: formatDay(erasesOn) });
-    all.push(renderBanner("warning", `${when} ${t("person.cancel_erasure")}`));
-  }
-  return all;
+/**
+ * Editing the member register is the registrar's job.
+ *
+ * @param {string[]} scopes
+ */
+const isRegistrar = (scopes) => scopes.includes("membership:write");
+
+/**
+ * Says when and why a former member left. A registrar can restore the membership, if the departure was a mistake.
+ *
+ * @param {Member} member
+ * @param {string[]} scopes
+ */
+function renderDepartureBanner(member, scopes) {
+  const leftOn = member.left_on;
+  if (!leftOn) return nothing;
+  const text = t(`person.left.${member.reason ?? "unknown"}`, { day: formatDay(leftOn) });
+  const restoreButton = button(t("person.restore"), () => restoreMembership(member, leftOn));
+  return renderBanner("info", text, isRegistrar(scopes) ? restoreButton : nothing);
 }
 
-/** @type {(member: Member, canConfirm: boolean) => Content} */
-function renderUnconfirmedBanner(member, canConfirm) {
+/**
+ * Warns that a former member's data is scheduled to be erased.
+ *
+ * @param {Member} member
+ */
+function renderErasureBanner({ erases_on: scheduledDay }) {
+  if (!scheduledDay) return nothing;
+  // The day can have passed, because the server erases nobody while their application to rejoin awaits a decision.
+  const isOverdue = scheduledDay < today();
+  const when = isOverdue ? t("person.erases_soon") : t("person.erases_on", { day: formatDay(scheduledDay) });
+  return renderBanner("warning", `${when} ${t("person.cancel_erasure")}`);
+}
+
+/**
+ * Anybody can join through the public form, so such a member is unconfirmed until the party has verified who they are.
+ * The officers who phone new members to welcome them ("membership:welcome") can confirm it.
+ *
+ * @param {Member} member
+ * @param {string[]} scopes
+ */
+function renderUnconfirmedBanner(member, scopes) {
   if (member.confirmed_at || member.left_on) return nothing;
-  const action = canConfirm ? button(t("person.confirm"), () => confirmMember(member)) : nothing;
-  return renderBanner("info", t("person.unconfirmed"), action);
+  const confirmButton = button(t("person.confirm"), () => confirmMember(member));
+  return renderBanner("info", t("person.unconfirmed"), scopes.includes("membership:welcome") ? confirmButton : nothing);
 }
 
-/** @type {(member: Member, canWrite: boolean) => Content} */
-function renderMergedPage(member, canWrite) {
-  const open = button(t("person.open_member"), buildUrl(`/members/${member.merged_into}`), { variant: "primary" });
-  const undo = canWrite ? button(t("person.unmerge"), () => voidMerge(member)) : nothing;
-  return messagePage(t("person.merged"), t("person.merged_about"), html`${open}${undo}`);
+/**
+ * Names the member's unit, which is their local part of the party.
+ *
+ * @param {Member} member
+ */
+function formatSubtitle(member) {
+  const unit = unitName(member.unit);
+  if (member.has_code_name) {
+    const year = member.joined_on; // Such a record stores only the year, since the day could identify the person.
+    return year ? t("person.joined_in_year", { unit, year }) : unit;
+  }
+  if (member.left_on) return t("person.former_in", { unit }); // "Former member in Lund"
+  if (!member.joined_on) return t("person.member_of", { unit }); // "Member in Lund"
+  const day = formatDay(member.joined_on);
+  if (member.moved_on) return t("person.moved_in", { unit, day }); // "Member in Lund, and in the party since 3 May 2020"
+  return t("person.member_in", { unit, day }); // "Member in Lund since 3 May 2020"
 }
 
-/** @param {Member} member */
-function subtitleKey({ left_on, joined_on, moved_on }) {
-  if (left_on) return "person.former_in";
-  if (!joined_on) return "person.member_of";
-  return moved_on ? "person.moved_in" : "person.member_in";
-}
-
-/** @type {(member: Member, session: Session) => Parameters<typeof page>[0]} */
-function heading(member, session) {
-  const values = { unit: unitName(member.unit), day: member.joined_on ? formatDay(member.joined_on) : "" };
-  const actions = [...memberActions(member, session), ...optOutActions(member, session.scopes)];
+/**
+ * @param {Member} member
+ * @param {Session} session
+ * @returns {Parameters<typeof page>[0]}
+ */
+function buildHeading(member, session) {
+  const menuActions = [...memberActions(member, session), ...optOutActions(member, session.scopes)];
+  const canBeContacted = !member.left_on && !member.has_code_name;
   return {
     title: personName(member),
     tabTitle: t("person.member"),
-    subtitle: t(subtitleKey(member), values),
+    subtitle: formatSubtitle(member),
     back: { label: t("members.title"), href: buildUrl("/members") },
-    ...headingButtons(session, actions, member.left_on ? null : member.to_call),
+    ...headingButtons(session, menuActions, canBeContacted ? member.to_call : null),
   };
+}
+
+/**
+ * @param {Member} member
+ * @param {string[]} scopes
+ */
+function renderMergedPage(member, scopes) {
+  const link = button(t("person.open_member"), buildUrl(`/members/${member.merged_into}`), { variant: "primary" });
+  const unmergeButton = isRegistrar(scopes) ? button(t("person.unmerge"), () => unmerge(member)) : nothing;
+  return messagePage(t("person.merged"), t("person.merged_about"), html`${link}${unmergeButton}`);
+}
+
+/**
+ * @param {Member} member
+ * @param {Session} session
+ */
+function renderCodeNamePage(member, session) {
+  const banners = [
+    renderBanner("info", t("person.has_code_name")),
+    renderDepartureBanner(member, session.scopes),
+    renderErasureBanner(member),
+  ];
+  return page(buildHeading(member, session), banners);
 }
 
 /** @type {Screen} */
 export default function memberScreen({ path: { id = "" }, session, unit }) {
   const { scopes } = session;
   const path = { member_id: id };
-  const profile = createResource(() =>
-    get("/membership/members/{member_id}/profile", { path, purpose: PERSON_PURPOSES.read }),
-  );
+  const purpose = PERSON_PURPOSES.read; // The member sees this in the log of who has read their details.
+  const profile = createResource(() => get("/membership/members/{member_id}/profile", { path, purpose }));
   const journey = createResource(() => get("/membership/members/{member_id}/journey", { path }));
-  const vocabulary = new Vocabulary();
+  const vocabulary = new Vocabulary(); // Loads the labels of the member's interests and competences.
   const renderCourses = scopes.includes("training:read") ? createCoursesCard(id) : () => nothing;
   const renderHistory = createPersonHistoryCard({ kind: "member", id });
-  const canWrite = scopes.includes("membership:write");
-  const removeBounce = () => post("/membership/members/{member_id}/bounce/remove", { path, body: {} });
+  const removeBounceFlag = () => post("/membership/members/{member_id}/bounce/remove", { path, body: {} });
 
   /** @param {Member} member */
-  function view(member) {
-    if (member.status === "merged") return renderMergedPage(member, canWrite);
-    if (member.status === "erased") return messagePage(t("person.gone"), t("person.gone_about"));
-    if (member.has_code_name) {
-      const unit = unitName(member.unit);
-      const year = member.joined_on;
-      const subtitle = year ? t("person.joined_in_year", { unit, year }) : unit;
-      return page({ ...heading({ ...member, to_call: null }, session), subtitle }, renderBanners(member, canWrite));
-    }
-    const steps = renderResource(journey, (value) => renderJourneySteps(value, member, scopes, unit));
+  function renderUsualPage(member) {
+    const banners = [
+      renderUnconfirmedBanner(member, scopes),
+      member.left_on ? nothing : renderBounceBanner(member.to_call, scopes, removeBounceFlag),
+      renderDepartureBanner(member, scopes),
+      renderErasureBanner(member),
+    ];
+    const steps = renderResource(journey, (loadedJourney) => renderJourneySteps(loadedJourney, member, scopes, unit));
     const cards = [
       renderDetailsCard(member, vocabulary, scopes),
       renderHeldRolesCard(member, scopes, unit),
       renderCourses(),
     ];
-    const unconfirmed = renderUnconfirmedBanner(member, scopes.includes("membership:welcome"));
-    const bounce = member.left_on ? nothing : renderBounceBanner(member.to_call, scopes, removeBounce);
-    return page(
-      heading(member, session),
-      html`${unconfirmed}${bounce}${renderBanners(member, canWrite)}${renderPersonColumns(steps, cards, renderHistory())}`,
-    );
+    return page(buildHeading(member, session), html`${banners}${renderPersonColumns(steps, cards, renderHistory())}`);
   }
 
-  return () => renderPersonPage(profile, t("person.member"), view);
+  /** @param {Member} member */
+  function renderMember(member) {
+    if (member.status === "merged") return renderMergedPage(member, scopes);
+    if (member.status === "erased") return messagePage(t("person.gone"), t("person.gone_about"));
+    if (member.has_code_name) return renderCodeNamePage(member, session);
+    return renderUsualPage(member);
+  }
+
+  return () => renderPersonPage(profile, t("person.member"), renderMember);
 }

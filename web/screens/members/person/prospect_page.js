@@ -1,6 +1,18 @@
-/** A prospect's page. It has the same parts as a member's. */
+/**
+ * The page on which an officer of the party sees one prospect: somebody who is not a member, but has agreed to be
+ * contacted about joining.
+ *
+ * A prospect is registered (`registered_on`), and is then phoned and asked to join (`asked_on`). They may join, which
+ * gives them the status "joined" and a member's page, or decline (`declined_on`), and must then not be contacted again.
+ *
+ * `interests` are topics, such as "housing", whose choices and labels come from the party's `vocabulary`.
+ *
+ * `to_call` is the prospect's entry on the list of people to phone. It is null for an officer who may not see contact
+ * details. It has the name, phone number and e-mail address (`contact`), the latest `call`, whether mail to the address
+ * bounces, and the prospect's "wishes", which are what they have asked for, such as to know more or to come to a meeting.
+ */
 
-/** @import { Content, Screen, Session } from "../../../types.js" */
+/** @import { Screen, Session } from "../../../types.js" */
 import { get, patch, post } from "../../../api/client.js";
 import { COLUMNS } from "../../../features/calls/cells.js";
 import { Vocabulary, wordsAfter } from "../../../features/members/vocabulary.js";
@@ -14,10 +26,10 @@ import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
 import { createPersonHistoryCard } from "../history.js";
 import { t } from "../texts/index.js";
-import { rightsActions } from "./actions.js";
+import { exportAndEraseActions } from "./actions.js";
 import { renderBounceBanner } from "./bounce.js";
-import { contactIn, renderContactFields, saveChanges, shownContact } from "./changes.js";
-import { step } from "./journey.js";
+import { contactAsInForm, readContactFields, renderContactFields, saveChanges } from "./changes.js";
+import { buildStep } from "./journey.js";
 import {
   headingButtons,
   mayChange,
@@ -33,108 +45,140 @@ import {
 
 /** @typedef {Membership["ProspectProfile"]} Prospect */
 
-/** @type {(prospect: Prospect, contact: Membership["ContactResponse"], vocabulary: Vocabulary) => unknown} */
-function changeDetails(prospect, contact, vocabulary) {
-  const { id, interests } = prospect;
-  const before = { ...shownContact(contact), interests };
+/**
+ * @param {Prospect} prospect
+ * @param {Membership["ContactResponse"]} contact
+ * @param {Vocabulary} vocabulary
+ */
+function openDetailsForm(prospect, contact, vocabulary) {
+  const { interests } = prospect;
+  const path = { prospect_id: prospect.id };
+  const before = { ...contactAsInForm(contact), interests };
   return openFormDialog({
     title: t("person.change_details"),
     fields: (fields) =>
       html`${renderContactFields(fields, before)} ${vocabulary.field(fields, "interests", interests)}`,
     save: (values) => {
-      const after = { ...contactIn(values), interests: wordsAfter(interests, values.all("interests")) };
+      // The checked interests keep their stored order, so that a different order does not count as a change.
+      const checkedInterests = wordsAfter(interests, values.all("interests"));
+      const after = { ...readContactFields(values), interests: checkedInterests };
       return saveChanges(prospect, before, after, (body) =>
-        patch("/membership/prospects/{prospect_id}", {
-          path: { prospect_id: id },
-          body,
-          purpose: PERSON_PURPOSES.change,
-        }),
+        patch("/membership/prospects/{prospect_id}", { path, body, purpose: PERSON_PURPOSES.change }),
       );
     },
   });
 }
 
-/** @type {(prospect: Prospect, vocabulary: Vocabulary, canChange: boolean) => Content} */
-function renderDetailsCard(prospect, vocabulary, canChange) {
-  const { to_call: person } = prospect;
+/**
+ * @param {Prospect} prospect
+ * @param {Vocabulary} vocabulary
+ * @param {boolean} mayEdit
+ */
+function renderDetailsCard(prospect, vocabulary, mayEdit) {
+  const callListEntry = prospect.to_call;
+  const contact = callListEntry?.contact;
   const title = t("person.details");
-  const contact = canChange ? person?.contact : null;
-  const actions =
-    contact && renderTextButton(t("person.change"), () => changeDetails(prospect, contact, vocabulary), title);
-  const list = descriptionList([
-    ...renderContactFacts(person),
-    [COLUMNS.wishes.label, person && COLUMNS.wishes.cell(person)],
-    [t("person.source"), t(`person.source.${prospect.source}`)],
+  let editButton = null;
+  if (mayEdit && contact) {
+    editButton = renderTextButton(t("person.change"), () => openDetailsForm(prospect, contact, vocabulary), title);
+  }
+  const wishesColumn = COLUMNS.wishes; // The wishes look the same here as in the list of people to phone.
+  const facts = descriptionList([
+    ...renderContactFacts(callListEntry),
+    [wishesColumn.label, callListEntry && wishesColumn.cell(callListEntry)],
+    [t("person.source"), t(`person.source.${prospect.source}`)], // How they came to the party, such as by the web.
     vocabulary.fact("interests", prospect.interests),
   ]);
-  return card({ title, actions }, list);
+  return card({ title, actions: editButton }, facts);
 }
 
 /**
- * Voids the call in which the prospect declined to join.
- * @param {string} ask_id
+ * Takes back a refusal that was recorded by mistake, by voiding the call in which the prospect declined. The API's
+ * name for such a call, in which somebody is asked to join, is an "ask".
+ *
+ * @param {string} callId
  */
-function reopen(ask_id) {
+function undoRefusal(callId) {
   const confirmLabel = t("person.reopen");
   const question = { title: confirmLabel, message: t("person.reopen_consequence"), confirmLabel, isDestructive: false };
   return confirmAndMutate(question, async () => {
-    await post("/membership/asks/{ask_id}/void", { path: { ask_id }, body: {} });
+    await post("/membership/asks/{ask_id}/void", { path: { ask_id: callId }, body: {} });
     return { successMessage: t("action.undone") };
   });
 }
 
-/** @type {(prospect: Prospect, canChange: boolean) => Content} */
-function renderDeclinedBanner({ declined_on: day, to_call: person }, canChange) {
-  if (!day) return nothing;
-  const call = canChange && person?.call?.answer === "declined" ? person.call : null;
-  const undo = call && button(t("person.reopen"), () => reopen(call.id));
-  return renderBanner("info", t("person.declined", { day: formatDay(day) }), undo);
+/**
+ * @param {Prospect} prospect
+ * @param {boolean} mayEdit
+ */
+function renderDeclinedBanner(prospect, mayEdit) {
+  if (!prospect.declined_on) return nothing;
+  const latestCall = prospect.to_call?.call;
+  const canUndo = mayEdit && latestCall?.answer === "declined";
+  const undoButton = canUndo ? button(t("person.reopen"), () => undoRefusal(latestCall.id)) : null;
+  return renderBanner("info", t("person.declined", { day: formatDay(prospect.declined_on) }), undoButton);
 }
 
 /** @param {Prospect} prospect */
-function renderJoinedPage({ member_id: id }) {
-  const open = id ? button(t("person.open_member"), buildUrl(`/members/${id}`), { variant: "primary" }) : undefined;
-  return messagePage(t("person.has_joined"), t("person.has_joined_about"), open);
+function renderStepsToJoining(prospect) {
+  const steps = [
+    buildStep(t("person.consented"), prospect.registered_on),
+    buildStep(t("person.asked"), prospect.asked_on),
+    buildStep(t("person.joined"), null), // Never done here, since a prospect who has joined gets another page.
+  ];
+  const highlightsNextStep = !prospect.declined_on;
+  return renderStepList(steps, highlightsNextStep);
 }
 
-/** @type {(prospect: Prospect, session: Session) => Parameters<typeof page>[0]} */
-function heading(prospect, session) {
+/**
+ * Links to the page of the member whom the prospect became. `member_id` is null if the officer may not see that member.
+ *
+ * @param {Prospect} prospect
+ */
+function renderJoinedPage({ member_id: id }) {
+  const link = id ? button(t("person.open_member"), buildUrl(`/members/${id}`), { variant: "primary" }) : undefined;
+  return messagePage(t("person.has_joined"), t("person.has_joined_about"), link);
+}
+
+/**
+ * @param {Prospect} prospect
+ * @param {Session} session
+ */
+function buildHeading(prospect, session) {
   const name = personName(prospect);
-  const actions = rightsActions({ kind: "prospect", id: prospect.id, name }, session);
-  const back = { label: t("calls.title"), href: buildUrl("/calls") };
-  return {
+  const menuActions = exportAndEraseActions({ kind: "prospect", id: prospect.id, name }, session);
+  const personToContact = prospect.declined_on ? null : prospect.to_call;
+  /** @type {Parameters<typeof page>[0]} */
+  const heading = {
     title: name,
     tabTitle: t("calls.status.prospect"),
     subtitle: t("person.prospect_in", { unit: unitName(prospect.unit), day: formatDay(prospect.registered_on) }),
-    ...headingButtons(session, actions, prospect.declined_on ? null : prospect.to_call),
-    ...(session.scopes.includes("membership:welcome") ? { back } : {}),
+    ...headingButtons(session, menuActions, personToContact),
   };
+  const mayOpenCallList = session.scopes.includes("membership:welcome");
+  if (mayOpenCallList) heading.back = { label: t("calls.title"), href: buildUrl("/calls") };
+  return heading;
 }
 
 /** @type {Screen} */
 export default function prospectScreen({ path: { id = "" }, session }) {
   const path = { prospect_id: id };
-  const profile = createResource(() =>
-    get("/membership/prospects/{prospect_id}/profile", { path, purpose: PERSON_PURPOSES.read }),
-  );
+  const purpose = PERSON_PURPOSES.read; // The server logs who reads a person's details, and why.
+  const profile = createResource(() => get("/membership/prospects/{prospect_id}/profile", { path, purpose }));
   const vocabulary = new Vocabulary();
   const renderHistory = createPersonHistoryCard({ kind: "prospect", id });
-  const canChange = mayChange(session.scopes);
-  const removeBounce = () => post("/membership/prospects/{prospect_id}/bounce/remove", { path, body: {} });
+  const mayEdit = mayChange(session.scopes);
+  const removeBounceFlag = () => post("/membership/prospects/{prospect_id}/bounce/remove", { path, body: {} });
 
   /** @param {Prospect} prospect */
-  function view(prospect) {
+  function renderProspect(prospect) {
     if (prospect.status === "joined") return renderJoinedPage(prospect);
-    const steps = [
-      step(t("person.consented"), prospect.registered_on),
-      step(t("person.asked"), prospect.asked_on),
-      step(t("person.joined"), null),
-    ];
-    const details = renderDetailsCard(prospect, vocabulary, canChange);
-    const content = renderPersonColumns(renderStepList(steps, !prospect.declined_on), details, renderHistory());
-    const bounce = renderBounceBanner(prospect.to_call, session.scopes, removeBounce);
-    return page(heading(prospect, session), html`${renderDeclinedBanner(prospect, canChange)}${bounce}${content}`);
+    const declinedBanner = renderDeclinedBanner(prospect, mayEdit);
+    const bounceBanner = renderBounceBanner(prospect.to_call, session.scopes, removeBounceFlag);
+    const details = renderDetailsCard(prospect, vocabulary, mayEdit);
+    const columns = renderPersonColumns(renderStepsToJoining(prospect), details, renderHistory());
+    return page(buildHeading(prospect, session), html`${declinedBanner}${bounceBanner}${columns}`);
   }
 
-  return () => renderPersonPage(profile, t("calls.status.prospect"), view);
+  return () => renderPersonPage(profile, t("calls.status.prospect"), renderProspect);
 }

@@ -47,6 +47,17 @@ export function isRejoin({ kept, dropped }) {
  */
 const isDroppedPaidLonger = ({ kept, dropped }) => (kept.paid_until ?? "") < (dropped.paid_until ?? "");
 
+/**
+ * A birth date can be only a year or a month, and "1980-01-02" then replaces "1980".
+ *
+ * @param {Merge} merge
+ */
+function isDroppedBirthDateMoreExact({ kept, dropped }) {
+  const keptDate = kept.personal?.birth_date ?? "";
+  const droppedDate = dropped.personal?.birth_date ?? "";
+  return droppedDate.startsWith(keptDate);
+}
+
 /** @param {Member} member */
 function formatStatus({ left_on, reason }) {
   if (!left_on) return t("duplicates.member");
@@ -67,6 +78,7 @@ const DETAILS = [
   {
     label: t("duplicates.birth_date"),
     format: ({ personal }) => formatOptionalDay(personal?.birth_date),
+    droppedWinsIf: isDroppedBirthDateMoreExact,
   },
   { label: t("duplicates.email"), format: ({ personal }) => personal?.email, droppedWinsIf: isRejoin },
   {
@@ -92,7 +104,7 @@ const DETAILS = [
   {
     label: t("duplicates.paid_until"),
     format: (member) => formatOptionalDay(member.paid_until),
-    droppedWinsIf: (merge) => isDroppedPaidLonger(merge) || isRejoin(merge),
+    droppedWinsIf: isDroppedPaidLonger,
   },
 ];
 

@@ -1,20 +1,26 @@
 /**
- * The rules for changing a phone's *log*: its queue of unsent items, the day's count, the area and the last tap.
+ * The reducer for the *log*, which is all that a volunteer's phone stores about their door-knocking:
  *
- * A *change* is plain data, such as `{type: "select", door: "1.2.1"}`. It can therefore be applied to whatever log is
- * stored by then, also after a reload. A tap or an undo says what the volunteer saw, and is ignored if another tab has
- * changed that.
+ *     queue              entries that the server has not answered yet. An entry's `body` is a *report* (of one door, or
+ *                        of conversations away from doors) or a *void*, which cancels an earlier report. Its
+ *                        `conversations` is what it adds to the count of its `day`.
+ *     day, count         the number of conversations that the server has confirmed for that day
+ *     area               the doors that are assigned to the volunteer. `area.doors` is how many have been knocked on.
+ *                        In the mode "visits" a report names its door. In the mode "tally" doors are only counted.
+ *     last               the last *tap*: a press of a button that made one or more reports. Only this tap can be
+ *                        undone. `ids` are its reports, and the first of them also identifies the tap.
+ *     arena              where the volunteer last talked to people, such as "workplace", for the form to preselect
+ *     refused, remarks   notices about entries that the server rejected. See `noteRejection`.
  *
- * The queue is only added to, because the server may have an item whose response never came. For example, correcting a
- * conversation A to "no answer", and undoing the correction, queues these items:
+ * A *change* is plain data, such as `{type: "select", door: "1.2.1"}`, so it can be applied to whatever log is stored
+ * by then. If another tab has meanwhile changed what a tap or an undo was based on, the change is ignored. The id of
+ * its report or void is then put in `log.ignoredId`, by which the caller knows to tell the volunteer.
  *
- *     correction   void A, and report B: no answer
- *     undo         void B, and report C: the same outcome as A, which only the server still knows
- *
- * The exception is the last tap. Until it `isSent`, it can get topics, and the tab that made it can delete it.
+ * The server may have received an entry whose response was lost, so an undo cannot just delete it, but queues a void.
+ * The exception is the last tap: until it `isSent`, it has not left the phone, and can be edited or deleted.
  */
 
-/** @import { Area, Cause, Change, Changes, DoorState, Entry, Log, Remark, Result } from "./types.js" */
+/** @import { Area, Cause, Change, Changes, DoorState, Entry, Log, Remark, Result, Tap } from "./types.js" */
 
 /** @type {Log} */
 export const EMPTY_LOG = {
@@ -30,25 +36,30 @@ export const EMPTY_LOG = {
 
 const REMEMBERED_CHANGES = 100;
 
-/** @type {<Value>(value: Value) => Value} */
-const copyOf = (value) => JSON.parse(JSON.stringify(value));
+/**
+ * @template Value
+ * @param {Value} value
+ * @returns {Value}
+ */
+const deepCopy = (value) => JSON.parse(JSON.stringify(value));
 
 /**
  * Returns the log after a change. A write that seemed to fail may have succeeded, so a change can come twice.
+ * `log.applied` has the ids of the latest changes, so that it takes effect only once.
  * @param {Log} log
  * @param {Change & {id: string}} change
  */
 export function applyChange(log, change) {
   if (log.applied.includes(change.id)) return log;
-  const changed = copyOf(log);
-  changed.applied = [...log.applied, change.id].slice(-REMEMBERED_CHANGES);
+  const newLog = deepCopy(log);
+  newLog.applied = [...log.applied, change.id].slice(-REMEMBERED_CHANGES);
   const rule = /** @type {(log: Log, change: Change) => void} */ (RULES[change.type]);
-  rule(changed, copyOf(change));
-  return changed;
+  rule(newLog, deepCopy(change));
+  return newLog;
 }
 
 /**
- * The conversations of a day: those that the server has confirmed, and those that wait.
+ * Returns the conversations of a day: those that the server has confirmed, plus those in the queue.
  * @param {Log} log
  * @param {string} day
  */
@@ -61,6 +72,7 @@ export function countOn(log, day) {
 }
 
 /**
+ * Returns "open" (not knocked on yet), "later" (to come back to) or "done".
  * @param {Area} area
  * @param {string} door
  * @returns {DoorState}
@@ -71,7 +83,7 @@ export function doorState(area, door) {
 }
 
 /**
- * `2.3.1` gives 20301.
+ * Returns a door's sort key. The door "2.3.1" (entrance 2, floor 3, door 1) gives 20301.
  * @param {string} door
  */
 const walkingOrder = (door) => door.split(".").reduce((sum, part) => sum * 100 + Number(part), 0);
@@ -80,7 +92,7 @@ const walkingOrder = (door) => door.split(".").reduce((sum, part) => sum * 100 +
  * @param {Area} area
  * @param {string} door
  * @param {DoorState} state
- * @param {string} [reportId] this phone's report of the door, if it has one
+ * @param {string} [reportId] This phone's report of the door, if it has one.
  */
 function setDoor(area, door, state, reportId) {
   area.open = area.open.filter((otherDoor) => otherDoor !== door);
@@ -93,19 +105,28 @@ function setDoor(area, door, state, reportId) {
 }
 
 /**
+ * Returns whether the area is still as the volunteer saw it. `tap.doors` has the doors as they were before the tap.
+ * @param {Area} area
+ * @param {Tap} tap
+ */
+function isAsSeen(area, tap) {
+  if (area.assignment_id !== tap.assignment_id) return false;
+  return tap.doors.every(
+    ({ door, state, reportId }) => doorState(area, door) === state && area.reports[door] === reportId,
+  );
+}
+
+/**
+ * Queues a new tap's entries, and makes it the last tap. After a tap at a door, the next open door is selected.
  * @param {Log} log
  * @param {Changes["tap"]} change
  */
-function tap(log, { entries, last }) {
+function addTap(log, { entries, last: newTap }) {
   const { area } = log;
-  if (last.assignment_id) {
-    const isAsSeen =
-      area?.assignment_id === last.assignment_id &&
-      last.doors.every(
-        ({ door, state, reportId }) => doorState(area, door) === state && area.reports[door] === reportId,
-      );
-    if (!isAsSeen) {
-      log.ignoredId = last.ids[0];
+  const isAtDoor = Boolean(newTap.assignment_id);
+  if (isAtDoor) {
+    if (!area || !isAsSeen(area, newTap)) {
+      log.ignoredId = newTap.ids[0];
       return;
     }
     if (area.mode === "tally") area.doors += 1;
@@ -118,32 +139,39 @@ function tap(log, { entries, last }) {
   }
   log.arena = entries[0].body.arena ?? log.arena;
   log.queue.push(...entries);
-  log.last = last;
+  log.last = newTap;
 }
 
 /**
+ * Undoes the last tap. `voids` cancel its reports. If the tap had replaced a door's earlier report, `repeats` has a
+ * new report with the earlier outcome, because a void cannot itself be cancelled.
  * @param {Log} log
  * @param {Changes["undo"]} change
  */
-function undo(log, { tapId, isOwnTap, voids, repeats }) {
+function undoTap(log, { tapId, isOwnTap, voids, repeats }) {
   const { last, area } = log;
   if (last?.ids[0] !== tapId) {
     log.ignoredId = voids[0].body.id;
     return;
   }
   log.last = null;
-  if (isOwnTap && !last.isSent) log.queue = log.queue.filter((entry) => !last.ids.includes(entry.body.id));
+  // A tap from another tab may have been sent as that tab closed, too late to store `isSent`.
+  const isSurelyUnsent = isOwnTap && !last.isSent;
+  if (isSurelyUnsent) log.queue = log.queue.filter((entry) => !last.ids.includes(entry.body.id));
   else log.queue.push(...voids);
   log.queue.push(...repeats);
+
   if (!area || !last.assignment_id) return;
   if (area.mode === "tally") area.doors -= 1;
-  for (const { door, state } of last.doors) {
-    setDoor(area, door, state, repeats.find((entry) => entry.body.door === door)?.body.id);
+  for (const { door, state: stateBeforeTap } of last.doors) {
+    const repeat = repeats.find((entry) => entry.body.door === door);
+    setDoor(area, door, stateBeforeTap, repeat?.body.id);
   }
   area.selected = last.doors[0]?.door;
 }
 
 /**
+ * Records what the last tap's conversation was about, unless it has been sent.
  * @param {Log} log
  * @param {Changes["setTopics"]} change
  */
@@ -155,7 +183,7 @@ function setTopics({ last, queue }, { tapId, topics }) {
 }
 
 /**
- * Takes the items that the server has answered out of the queue. Another request may have done so already.
+ * Takes the entries that the server has answered out of the queue. Another request may have done so already.
  * @param {Log} log
  * @param {Changes["settle"]} change
  */
@@ -166,17 +194,28 @@ function settle(log, { results }) {
     log.queue.splice(log.queue.indexOf(entry), 1);
     if (log.last?.ids.includes(entry.body.id)) log.last.isSent = true;
     addToCount(log, result);
-    const cause = result.cause ?? (result.status === "rejected" ? "other" : null);
-    const waitingVoid = log.queue.find(({ body }) => body.voids === result.id);
-    // A report that the volunteer has taken back needs no explanation.
-    if (waitingVoid) waitingVoid.conversations = -(result.conversations ?? 0);
-    else if (cause && result.status === "rejected") noteRefusal(log, entry, cause);
-    else if (cause) addRemark(log, "without_door", cause);
-    if (cause === "taken_back" || cause === "unit_closed") endArea(log, { assignmentId: entry.body.assignment_id });
+
+    const isRejected = result.status === "rejected";
+    const cause = result.cause ?? (isRejected ? "other" : null);
+    const queuedVoid = log.queue.find(({ body }) => body.voids === result.id);
+    if (queuedVoid) {
+      // The volunteer has cancelled the report, and needs no notice. The void will remove what the report really added.
+      queuedVoid.conversations = -(result.conversations ?? 0);
+    } else if (cause && isRejected) {
+      noteRejection(log, entry, cause);
+    } else if (cause) {
+      // Accepted, but with a cause: the server has refused the door, and counted only its conversation.
+      addRemark(log, "without_door", cause);
+    }
+
+    // An officer has taken the area back, or its unit (such as a branch) has been closed.
+    const hasLostArea = cause === "taken_back" || cause === "unit_closed";
+    if (hasLostArea) endArea(log, { assignmentId: entry.body.assignment_id });
   }
 }
 
 /**
+ * Adds a result to the confirmed count, which is kept for the latest day only.
  * @param {Log} log
  * @param {Result} result
  */
@@ -188,12 +227,18 @@ function addToCount(log, { day, conversations = 0 }) {
 }
 
 /**
- * Records that an item has had no effect, and takes back what the page showed of it.
+ * Adds a notice about a rejected entry, and reverts what a rejected report did to the area.
+ *
+ *     the entry                      the notice
+ *     a void                         the remark "not_undone"
+ *     a report with conversations    an item in `log.refused`, which the volunteer may be able to correct
+ *     any other report of a door     the remark "door_lost"
+ *
  * @param {Log} log
  * @param {Entry} entry
  * @param {Cause} cause
  */
-function noteRefusal(log, { body, conversations, day }, cause) {
+function noteRejection(log, { body, conversations, day }, cause) {
   if (body.voids) {
     addRemark(log, "not_undone", cause);
     return;
@@ -201,13 +246,19 @@ function noteRefusal(log, { body, conversations, day }, cause) {
   if (conversations) log.refused.push({ id: body.id, arena: body.arena ?? "door", count: conversations, day, cause });
   else addRemark(log, "door_lost", cause);
   if (log.last?.ids.includes(body.id)) log.last = null;
+
   const { area } = log;
   if (!area || area.assignment_id !== body.assignment_id) return;
-  if (!body.door) area.doors -= 1;
-  else if (area.reports[body.door] === body.id) setDoor(area, body.door, cause === "door_counted" ? "done" : "open");
+  if (!body.door) {
+    area.doors -= 1; // Only a tally's reports have an area but no door.
+  } else if (area.reports[body.door] === body.id) {
+    const wasAlreadyVisited = cause === "door_counted";
+    setDoor(area, body.door, wasAlreadyVisited ? "done" : "open");
+  }
 }
 
 /**
+ * Adds a remark, which is a notice with a counter, such as "The area had been taken back. 3 doors were not recorded."
  * @param {Log} log
  * @param {Remark["effect"]} effect
  * @param {Cause} cause
@@ -220,7 +271,7 @@ function addRemark(log, effect, cause) {
 }
 
 /**
- * Forgets an area, with its reports' ids and the last tap at one of its doors.
+ * Forgets the area, and the last tap if that was at one of its doors.
  * @param {Log} log
  * @param {Changes["endArea"]} change
  */
@@ -230,10 +281,13 @@ function endArea(log, { assignmentId }) {
   if (log.last?.assignment_id) log.last = null;
 }
 
-/** @type {{[Type in keyof Changes]: (log: Log, change: Changes[Type]) => void}} */
+/**
+ * For each type of change, the function that applies it by mutating the log.
+ * @type {{[Type in keyof Changes]: (log: Log, change: Changes[Type]) => void}}
+ */
 const RULES = {
-  tap,
-  undo,
+  tap: addTap,
+  undo: undoTap,
   setTopics,
   settle,
   endArea,
@@ -248,11 +302,12 @@ const RULES = {
     log.remarks = log.remarks.filter(({ id }) => id !== noticeId);
   },
   askForArea(log, { request }) {
+    // An unanswered request is kept and repeated, so that the phone is not given two areas.
     log.areaRequest ??= request;
   },
   receiveArea(log, { area }) {
     log.areaRequest = undefined;
-    log.hasAsked = true;
+    log.hasAsked = true; // The page asks for an area by itself only once.
     // If another tab got the area first, it may have reported doors since.
     log.area ??= area;
   },

@@ -6,9 +6,9 @@
  */
 
 import { ServiceUnavailableError, sendSigned, sendSignedAtOnce } from "../api/requests.js";
-import { changeLog, isOwnTap, log, syncLog } from "./queue.js";
+import { isOwnTap, log, syncLog, updateLog } from "./queue.js";
 
-/** @import { Item, Last } from "./types.js" */
+/** @import { Item, Tap } from "./types.js" */
 
 const PATH = "/campaign/phone-reports";
 const BATCH_SIZE = 50;
@@ -27,12 +27,12 @@ function sendableItems() {
 /**
  * Sends what waits. After an error, everything that was not answered still waits.
  * @param {(session: Access["TokenResponse"]) => unknown} onSession gets the session whenever the token is renewed
- * @param {(last: Last) => boolean} mustWait says whether to keep the last tap on the phone
+ * @param {(last: Tap) => boolean} mustWait says whether to keep the last tap on the phone
  */
 export async function sendQueue(onSession, mustWait = () => false) {
   await syncLog();
   const { last } = log;
-  if (last && !last.isSent && !mustWait(last)) await changeLog({ type: "markSent", tapId: last.ids[0] });
+  if (last && !last.isSent && !mustWait(last)) await updateLog({ type: "markSent", tapId: last.ids[0] });
   while (true) {
     const items = sendableItems().slice(0, BATCH_SIZE);
     if (!items.length) return;
@@ -44,7 +44,7 @@ export async function sendQueue(onSession, mustWait = () => false) {
 export async function sendBeforeLeaving() {
   const { last } = log;
   // Another tab's last tap is left to that tab, which could otherwise delete a report that is on its way.
-  if (last && !last.isSent && isOwnTap(log)) changeLog({ type: "markSent", tapId: last.ids[0] });
+  if (last && !last.isSent && isOwnTap(log)) updateLog({ type: "markSent", tapId: last.ids[0] });
   const items = [];
   let bytes = 0;
   for (const item of sendableItems()) {
@@ -69,5 +69,5 @@ export async function sendBeforeLeaving() {
 async function settle(items, { results }) {
   // Something else may have responded, such as a Wi-Fi's sign-in page.
   if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new ServiceUnavailableError();
-  await changeLog({ type: "settle", results });
+  await updateLog({ type: "settle", results });
 }

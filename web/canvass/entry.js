@@ -13,14 +13,14 @@ import { readState, reopenDatabase, saveState, updateState } from "./storage.js"
  * @returns {Promise<{text: string}>}
  */
 export async function enterCanvass(open, previous) {
-  const count = previous ? await sendFirst() : 0;
+  const count = previous ? await sendPreviousReports() : 0;
   if (count) return { text: t("problem.send_first", { count, unit: previous?.unit_name ?? "" }) };
   if (wasWithdrawn) await noteWithdrawal();
   const id = await deviceId;
   await saveState("device", id);
   const storedSession = await readState("session");
   const session = await open(id);
-  // `diffValues` is between the server's clock and the phone's, and is not known yet.
+  // `difference` is the offset between the server's clock and the phone's, and is not known yet.
   await saveState("session", { ...session, difference: 0 });
   if (storedSession && storedSession.unit !== session.unit) await forgetPreviousUnit();
   location.replace(publicPaths.volunteer);
@@ -46,7 +46,7 @@ async function forgetPreviousUnit() {
 }
 
 /** Sends the reports of the last session, which need its token. Returns how many are left. */
-async function sendFirst() {
+async function sendPreviousReports() {
   const { sendQueue } = await import("./deliveries.js");
   await sendQueue(() => {});
   return (await readState("log"))?.queue?.length ?? 0;

@@ -35,6 +35,6 @@ function noSession(error) {
   throw error;
 }
 
-export const firstAnswer = fetchLink();
+export const initialLinkFetch = fetchLink();
 // The page handles the error, as soon as it has loaded.
-firstAnswer.catch(() => {});
+initialLinkFetch.catch(() => {});

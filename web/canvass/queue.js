@@ -1,11 +1,15 @@
 /**
- * This tab's copy of the phone's log, which all tabs share through IndexedDB. `changes.js` says what the log holds.
+ * Stores the *log* of a volunteer's phone in IndexedDB, where all tabs share it. The log is the state of their
+ * door-knocking: the `queue` of unsent reports, the day's count, the area, and the `last` tap. A *tap* is a press of a
+ * button that made one or more reports. `last.ids` are their ids, and the first of them also identifies the tap.
  *
- * A change takes effect in `log` at once, because a page that is closing must send without waiting for the database.
- * It is then applied to the stored log, in a transaction, and only after that does the page show it, from `shownLog`.
+ * The log is modified only by *changes*, which are plain objects. This tab has two copies of it:
  *
- * A change that cannot be stored is tried again with the next one. Meanwhile its reports are sent from memory, and
- * `sessionStorage` carries it over a reload.
+ * - `log` gets a change at once, because a page that is closing must send without waiting for the database.
+ * - `shownLog`, which the page renders, normally gets the change only when it has been stored. While storing fails,
+ *   it is the same as `log`, so that the volunteer can go on.
+ *
+ * A change that cannot be stored is tried again with the next one, and `sessionStorage` carries it over a reload.
  */
 
 import { newId } from "../api/requests.js";
@@ -22,16 +26,21 @@ export let log = EMPTY_LOG;
 export let shownLog = EMPTY_LOG;
 
 /**
- * "full" can be read but not written. "lost" has worked before, whereas "missing" never has.
+ *     missing   the database has not worked yet on this page
+ *     working   its latest write or read succeeded
+ *     full      it can be read but not written, which is taken to mean that the phone is full
+ *     lost      it has worked, but now cannot even be read
+ *     deleted   this tab has deleted it, and stores nothing more
+ *
  * @type {"missing" | "working" | "full" | "lost" | "deleted"}
  */
-export let storage = "missing";
+export let storageStatus = "missing";
 
 /** @type {(Change & {id: string})[]} */
-const unstored = JSON.parse(sessionStorage.getItem(UNSTORED_KEY) ?? "[]");
-let survivesReload = true;
-let lastWrite = Promise.resolve();
-/** The last tap that this tab has made. */
+const unstoredChanges = JSON.parse(sessionStorage.getItem(UNSTORED_KEY) ?? "[]");
+let unstoredChangesSurviveReload = true;
+let latestSync = Promise.resolve();
+/** The id of the latest tap that was made in this tab. */
 let ownTapId = "";
 
 const otherTabs = globalThis.BroadcastChannel && new globalThis.BroadcastChannel("samtal-log");
@@ -40,92 +49,100 @@ const otherTabs = globalThis.BroadcastChannel && new globalThis.BroadcastChannel
 export const onChangeInOtherTab = (listener) => otherTabs?.addEventListener("message", listener);
 
 /**
- * Whether this tab made the last tap. Another tab may have sent its tap while closing, too late to store `isSent`.
- * @param {Log} anyLog
+ * Returns whether the last tap was made in this tab. Only then can the tab be sure whether the tap has been sent.
+ * @param {Log} logCopy `log` or `shownLog`.
  */
-export const isOwnTap = ({ last }) => last?.ids[0] === ownTapId;
+export const isOwnTap = (logCopy) => logCopy.last?.ids[0] === ownTapId;
 
 /**
- * Whether the report would be lost if the tab were closed now.
- * @param {string} id
+ * Returns whether a report would be lost if the tab were closed now.
+ * @param {string} reportId
  */
-export const isOnlyInMemory = (id) =>
-  shownLog.queue.some(({ body }) => body.id === id) &&
-  unstored.some((waiting) => waiting.type === "tap" && waiting.last.ids.includes(id));
+export function isOnlyInMemory(reportId) {
+  const isUnsent = shownLog.queue.some(({ body }) => body.id === reportId);
+  return isUnsent && unstoredChanges.some((change) => change.type === "tap" && change.last.ids.includes(reportId));
+}
 
 /**
- * Changes the log. Resolves when the change is stored, or has failed to be, which `storage` then says.
- * @param {Change} content
+ * Applies a change to the log. Resolves when the change is stored, or has failed to be, as `storageStatus` then says.
+ * @param {Change} change
  */
-export function changeLog(content) {
-  const identified = { ...content, id: newId() };
-  if (content.type === "tap") ownTapId = content.last.ids[0];
-  log = applyChange(log, identified);
-  unstored.push(identified);
+export function updateLog(change) {
+  const changeWithId = { ...change, id: newId() };
+  if (change.type === "tap") ownTapId = change.last.ids[0];
+  log = applyChange(log, changeWithId);
+  unstoredChanges.push(changeWithId);
   return syncLog();
 }
 
-/** Stores this tab's changes, and reads those of other tabs. */
+/** Stores this tab's changes, and reads those of other tabs. Each call waits for the one before it. */
 export function syncLog() {
-  lastWrite = lastWrite.then(syncNow);
-  return lastWrite;
+  latestSync = latestSync.then(syncNow);
+  return latestSync;
 }
 
 async function syncNow() {
-  if (storage === "deleted") return;
-  const changes = [...unstored];
-  const isWritten = changes.length > 0 && (await write(changes));
-  if (!isWritten) await read(changes.length ? "full" : "working");
-  carryOverReload();
+  if (storageStatus === "deleted") return;
+  const changes = [...unstoredChanges];
+  if (changes.length === 0) {
+    await readStoredLog("working");
+  } else {
+    const isStored = await storeChanges(changes);
+    if (!isStored) await readStoredLog("full");
+  }
+  backUpUnstoredChanges();
 }
 
 /**
- * Returns whether the changes were stored.
- * @param {typeof unstored} changes
+ * Applies changes to the stored log, in one transaction. Returns whether that succeeded.
+ * @param {typeof unstoredChanges} changes
  */
-async function write(changes) {
-  /** @param {Partial<Log>} [stored] */
-  const update = (stored) => changes.reduce(applyChange, { ...EMPTY_LOG, ...stored });
-  const written = await updateState("log", update).catch(() => null);
-  if (!written) return false;
-  unstored.splice(0, changes.length);
-  adopt(written, "working");
+async function storeChanges(changes) {
+  /** @param {Partial<Log>} [storedLog] */
+  const applyAll = (storedLog) => changes.reduce(applyChange, { ...EMPTY_LOG, ...storedLog });
+  const writtenLog = await updateState("log", applyAll).catch(() => null);
+  if (!writtenLog) return false;
+  unstoredChanges.splice(0, changes.length);
+  adoptStoredLog(writtenLog, "working");
   otherTabs?.postMessage("changed");
   return true;
 }
 
-/** @param {"working" | "full"} storageIfReadable */
-async function read(storageIfReadable) {
+/** @param {"working" | "full"} statusIfReadable */
+async function readStoredLog(statusIfReadable) {
   try {
-    adopt({ ...EMPTY_LOG, ...(await readStateOrFail("log")) }, storageIfReadable);
+    const storedLog = await readStateOrFail("log");
+    adoptStoredLog({ ...EMPTY_LOG, ...storedLog }, statusIfReadable);
   } catch {
-    if (storage === "working" || storage === "full") storage = "lost";
+    if (storageStatus === "working" || storageStatus === "full") storageStatus = "lost";
     shownLog = log;
   }
 }
 
 /**
- * @param {Log} stored
- * @param {"working" | "full"} newStorage
+ * Rebuilds this tab's two copies from the stored log.
+ * @param {Log} storedLog
+ * @param {"working" | "full"} newStatus
  */
-function adopt(stored, newStorage) {
-  if (storage === "deleted") return;
-  storage = newStorage;
-  log = unstored.reduce(applyChange, stored);
-  shownLog = storage === "working" ? stored : log;
+function adoptStoredLog(storedLog, newStatus) {
+  if (storageStatus === "deleted") return;
+  storageStatus = newStatus;
+  log = unstoredChanges.reduce(applyChange, storedLog);
+  shownLog = storageStatus === "working" ? storedLog : log;
 }
 
-function carryOverReload() {
+/** Copies the unstored changes to `sessionStorage` while the database fails, and otherwise removes that copy. */
+function backUpUnstoredChanges() {
   try {
-    if (storage === "working" || storage === "deleted") sessionStorage.removeItem(UNSTORED_KEY);
-    else sessionStorage.setItem(UNSTORED_KEY, JSON.stringify(unstored));
-    survivesReload = true;
+    if (storageStatus === "working" || storageStatus === "deleted") sessionStorage.removeItem(UNSTORED_KEY);
+    else sessionStorage.setItem(UNSTORED_KEY, JSON.stringify(unstoredChanges));
+    unstoredChangesSurviveReload = true;
   } catch {
-    survivesReload = false;
+    unstoredChangesSurviveReload = false;
   }
 }
 
-/** Whether the volunteer has used the page or come back to it. A reload that follows that cannot be part of a loop. */
+/** Whether the volunteer has used the page or come back to it. A reload after that cannot be part of a reload loop. */
 let hasBeenUsed = false;
 function noteUse() {
   hasBeenUsed = true;
@@ -136,21 +153,21 @@ for (const type of ["click", "change", "visibilitychange"]) {
 
 /** Reloads the page if it has lost its database, because WebKit gives the same page no new connection. */
 export function reloadIfDatabaseIsLost() {
-  if (storage !== "lost") return;
-  carryOverReload();
+  if (storageStatus !== "lost") return;
+  backUpUnstoredChanges();
   const reloadedAt = Number(sessionStorage.getItem(RELOADED_AT_KEY));
   const mayBeLoop = !hasBeenUsed && Date.now() - reloadedAt < MIN_MS_BETWEEN_RELOADS;
-  if (!survivesReload || mayBeLoop) return;
+  if (!unstoredChangesSurviveReload || mayBeLoop) return;
   sessionStorage.setItem(RELOADED_AT_KEY, String(Date.now()));
   location.reload();
 }
 
-/** Deletes everything that this device stores. */
+/** Deletes the database and the cached files. Other tabs lose their connection to the database. */
 export async function deleteStoredData() {
-  storage = "deleted";
+  storageStatus = "deleted";
   log = EMPTY_LOG;
   shownLog = EMPTY_LOG;
-  carryOverReload();
+  backUpUnstoredChanges();
   await deleteStorage();
   otherTabs?.postMessage("deleted");
 }

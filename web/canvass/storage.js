@@ -3,7 +3,8 @@
  *
  * The database can fail in three ways. A browser may have none, as an iPhone in Lockdown Mode. The storage may be full.
  * And an iPhone may drop the connection of a page in the background, which only a reload restores. `readState` and
- * `saveState` ignore all three, since they are for values that a page can do without. `queue.js` uses the others.
+ * `saveState` ignore all three, since they are for values that a page can do without.
+ * `readStateOrFail` and `updateState` throw.
  */
 
 import { deleteDB, openDB } from "../lib/idb/index.js";

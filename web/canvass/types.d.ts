@@ -8,7 +8,7 @@ export type Item = Campaign["PhoneReport"];
 export type Result = Campaign["PhoneReportResult"];
 export type Cause = NonNullable<Result["cause"]>;
 
-/** `diffValues` is the server's time minus the phone's, in milliseconds. */
+/** `difference` is the server's time minus the phone's, in milliseconds. */
 export type Session = Access["SessionResponse"] & { difference: number; seen_at?: number };
 
 export type DoorState = "open" | "later" | "done";
@@ -32,8 +32,16 @@ export type Entry = {
   day: string;
 };
 
-/** The last tap, which can be undone. */
-export type Last = {
+/** A door as it was before a tap. `restores` has the fields with which a report gives the door that outcome again. */
+export type DoorBeforeTap = {
+  door: string;
+  state: DoorState;
+  reportId?: string;
+  restores?: Pick<Item, "outcome" | "repeats">;
+};
+
+/** A press of a button that made one or more reports. The log keeps the last one, so that it can be undone. */
+export type Tap = {
   /** Its reports. There are several if nobody answered on a whole floor. */
   ids: string[];
   /** How the page describes it. */
@@ -48,12 +56,11 @@ export type Last = {
   isSent?: boolean;
   /** Only a tap at a door has an assignment. */
   assignment_id?: string;
-  /** Its doors as they were before. `restores` has the fields with which a report gives the door that outcome again. */
-  doors: { door: string; state: DoorState; reportId?: string; restores?: Pick<Item, "outcome" | "repeats"> }[];
+  doors: DoorBeforeTap[];
 };
 
 /** Conversations that the server refused. */
-export type Refused = { id: string; arena: Arena; count: number; day: string; cause: Cause };
+export type RefusedReport = { id: string; arena: Arena; count: number; day: string; cause: Cause };
 
 /** Any other refusal, of `count` items. */
 export type Remark = {
@@ -68,14 +75,14 @@ export type Log = {
   day: string;
   /** The conversations on `day` that the server has confirmed. */
   count: number;
-  last: Last | null;
+  last: Tap | null;
   area: Area | null;
   /** The request for an area that has had no response. Every retry repeats it, so the phone gets one area. */
   areaRequest?: Campaign["HandOutRequest"];
   /** Whether the first request for an area, which the page makes by itself, has had a response. */
   hasAsked?: boolean;
   arena?: Arena;
-  refused: Refused[];
+  refused: RefusedReport[];
   remarks: Remark[];
   /** The ids of the latest changes. */
   applied: string[];
@@ -84,7 +91,7 @@ export type Log = {
 };
 
 export type Changes = {
-  tap: { entries: Entry[]; last: Last };
+  tap: { entries: Entry[]; last: Tap };
   undo: { tapId: string; isOwnTap: boolean; voids: Entry[]; repeats: Entry[] };
   setTopics: { tapId: string; topics: string[] };
   markSent: { tapId: string };

@@ -8,33 +8,33 @@ import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { publicPaths } from "../../texts/programme.js";
 import { t } from "../../texts/start/index.js";
-import { act, renderDeadEnd, renderNotice, showOffline, unitNameAsPlace, updatePage } from "./shell.js";
+import { renderNotice, renderUnusableLink, runAction, showOffline, unitNameAsPlace, updatePage } from "./shell.js";
 
 /**
  * The session that this device has already.
- * @typedef {Access["SessionResponse"] | null} Canvass
+ * @typedef {Access["SessionResponse"] | null} CanvassSession
  */
 
 const CLOSED = /** @type {const} */ (["used", "ended", "revoked"]);
 
 /** Shows what the link gives, or leads on if the device has that already. */
-export async function showLink(answer = fetchLink()) {
+export async function showLink(linkFetch = fetchLink()) {
   try {
-    const [link, canvass] = await answer;
+    const [link, canvass] = await linkFetch;
     const offersMore = link?.state === "open" && (link.unit !== canvass?.unit || link.until !== canvass.until);
     if (canvass && !offersMore) location.replace(publicPaths.volunteer);
     else if (link) updatePage({ view: () => renderLinkView(link, canvass), notice: null });
   } catch (error) {
-    if (error instanceof ApiError) updatePage({ view: () => renderDeadEnd(t("problem.incomplete")) });
+    if (error instanceof ApiError) updatePage({ view: () => renderUnusableLink(t("problem.incomplete")) });
     else if (await readState("session")) location.replace(publicPaths.volunteer);
     else showOffline(showLink);
   }
 }
 
-/** @type {(link: Access["CanvassLinkPreview"], canvass: Canvass) => unknown} */
+/** @type {(link: Access["CanvassLinkPreview"], canvass: CanvassSession) => unknown} */
 function renderLinkView(link, canvass) {
   const closed = CLOSED.find((state) => state === link.state);
-  if (closed) return renderDeadEnd(t(`link.${closed}`));
+  if (closed) return renderUnusableLink(t(`link.${closed}`));
   const begin = () =>
     openCanvass(token ?? "", canvass).catch((error) => {
       if (error instanceof ApiError) return showLink();
@@ -44,13 +44,13 @@ function renderLinkView(link, canvass) {
     <p class="soft">${t("link.welcome")}</p>
     <h1>${t("link.gives", { unit: unitNameAsPlace(link), end: formatEnd(link.until) })}</h1>
     ${canvass ? html`<p>${t("link.replaces", { unit: unitNameAsPlace(canvass), next: unitNameAsPlace(link) })}</p>` : nothing}
-    <button class="primary" @click=${() => act(begin, () => t("problem.offline"))}>${t("link.begin")}</button>
+    <button class="primary" @click=${() => runAction(begin, () => t("problem.offline"))}>${t("link.begin")}</button>
   </section>`;
 }
 
 /**
  * @param {string} secret A link's token, or a code.
- * @param {Canvass} canvass
+ * @param {CanvassSession} canvass
  */
 export const openCanvass = (secret, canvass) =>
   enterCanvass((id) => send("/access/sessions", { token: secret, id }), canvass);

@@ -1,6 +1,6 @@
 /** The sign-in page. A volunteer with a canvass link loads none of what a person's sign-in needs. */
 
-import { firstAnswer, token } from "../../canvass/link.js";
+import { initialLinkFetch, token } from "../../canvass/link.js";
 import { refreshLogo } from "../../canvass/logo.js";
 import { t } from "../../texts/start/index.js";
 import { showLink } from "./canvass.js";
@@ -17,7 +17,7 @@ if (token === undefined) {
     () => showOffline(() => location.reload()),
   );
 } else {
-  await showLink(firstAnswer);
+  await showLink(initialLinkFetch);
   // The phone may lose its coverage right after the start.
   if (document.querySelector(".primary"))
     import("../../canvass/offline.js").then(({ installWorker }) => installWorker()).catch(() => {});

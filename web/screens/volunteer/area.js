@@ -1,14 +1,21 @@
-/** An area with doors to knock on. In the `mode` "tally" the server gets only totals, and in "visits" each door. */
+/**
+ * Claims, shows and gives back a volunteer's *area*: a set of doors to knock on, which the server assigns to one
+ * volunteer at a time. In the `mode` "visits" the volunteer reports each listed door by name. In the mode "tally" doors
+ * are only counted. `area.doors` is how many have been knocked on, and `door_count` is how many there are, if known.
+ *
+ * `log` is the state that the phone stores and its tabs share, and `updateLog` changes it. `sendSigned` makes a request
+ * with the phone's token, and calls its first argument if it has had to renew the token and the session.
+ */
 
 import { ApiError, hasErrorCode, newId, sendSigned } from "../../api/requests.js";
 import { sendQueue } from "../../canvass/deliveries.js";
 import { boundsOfBorders, renderOutline } from "../../canvass/outline.js";
-import { changeLog, log } from "../../canvass/queue.js";
+import { log, updateLog } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { keepSession } from "./sender.js";
+import { storeSession } from "./sender.js";
 import { doorsLeft } from "./stairwell.js";
-import { forgetExpiredArea, now } from "./today.js";
+import { forgetExpiredArea, serverNow } from "./today.js";
 
 /** @import { Area, Outcome, Session } from "../../canvass/types.js" */
 
@@ -17,87 +24,110 @@ const OUTCOMES = ["conversation", "no_answer", "return_later", "declined"];
 const MAX_ASSIGNMENT_MS = 12 * 3600_000;
 
 /**
- * Gets the area that the volunteer has, or the next free one of the unit.
- * The request is stored first, so that a retry, a reload and another tab all repeat it, and get the same area.
+ * Puts an area in `log.area`: the one that is already assigned to the volunteer, or else the next free one.
+ * The request is stored until the server has answered it, so that a retry, a reload and another tab all repeat the same
+ * request, and get the same area.
  * @param {Session} session
  * @returns {Promise<void>}
  */
-export async function getArea(session) {
+export async function claimArea(session) {
   await forgetExpiredArea();
-  const newRequest = handOutRequest(session);
-  await changeLog({ type: "askForArea", request: newRequest });
+  const newRequest = buildHandOutRequest(session);
+  // This sets `log.areaRequest`, unless an unanswered request is there already.
+  await updateLog({ type: "askForArea", request: newRequest });
   const request = log.areaRequest ?? newRequest;
-  const isRetry = request.id !== newRequest.id;
+  const isOldRequest = request.id !== newRequest.id;
   let area = null;
   try {
-    area = log.area ?? (await fetchHeld()) ?? (await handOut(request));
+    area = log.area ?? (await fetchAssignedArea()) ?? (await requestFreeArea(request));
   } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    if (!isRetry) {
-      await changeLog({ type: "receiveArea", area: null });
+    const wasRefused = error instanceof ApiError;
+    if (!wasRefused) throw error;
+    if (!isOldRequest) {
+      await receiveArea(null);
       throw error;
     }
   }
-  await changeLog({ type: "receiveArea", area });
-  // The old request may be for an earlier canvass, or its area may have been taken back since.
-  if (!area && isRetry) await getArea(session);
+  await receiveArea(area);
+  // An old request may be for an earlier canvass, or its area may have been taken back, so make a new request.
+  if (!area && isOldRequest) await claimArea(session);
 }
 
 /**
+ * Stores the server's answer, and clears `log.areaRequest`.
+ * @param {Area | null} area
+ */
+const receiveArea = (area) => updateLog({ type: "receiveArea", area });
+
+/**
+ * The session gives access to one *canvass*, an occasion of door-knocking. The request is for an area of the canvass's
+ * calendar activity if it has one, and otherwise for any area of its unit, such as a branch.
  * @param {Session} session
  * @returns {Campaign["HandOutRequest"]}
  */
-function handOutRequest({ unit, activity_id, subject, until }) {
-  const end = new Date(Math.min(Date.parse(until), now() + MAX_ASSIGNMENT_MS));
-  const place = activity_id ? { activity_id } : { unit };
-  return { id: newId(), ...place, assignee: subject, until: end.toISOString() };
+function buildHandOutRequest({ unit, activity_id, subject: phoneId, until: sessionEnd }) {
+  const end = new Date(Math.min(Date.parse(sessionEnd), serverNow() + MAX_ASSIGNMENT_MS));
+  const source = activity_id ? { activity_id } : { unit };
+  return { id: newId(), ...source, assignee: phoneId, until: end.toISOString() };
 }
 
 /** @param {Campaign["HandOutRequest"]} request */
-async function handOut(request) {
-  await sendSigned(keepSession, "/campaign/areas/hand-out", request);
-  return fetchHeld();
+async function requestFreeArea(request) {
+  await sendSigned(storeSession, "/campaign/areas/hand-out", request);
+  return fetchAssignedArea();
 }
 
-/**
- * The server's `doors` is a list, but an Area's `doors` is how many have been knocked on.
- * @returns {Promise<Area | null>}
- */
-async function fetchHeld() {
+/** @returns {Promise<Area | null>} */
+async function fetchAssignedArea() {
   /** @type {Campaign["HeldAreaPage"]} */
-  const { items } = await sendSigned(keepSession, "/campaign/areas/held");
-  // Doors that nobody has listed can't be shown, so their areas are for other tools.
-  const held = items.find((area) => area.mode === "tally" || area.entrances.length);
-  if (!held) return null;
-  const { campaign, round, ...rest } = held;
-  const area = { ...rest, advice: campaign?.text, reports: {} };
-  if (area.mode === "tally") return { ...area, doors: 0, open: [], later: [] };
-  const left = doorsLeft(held);
-  return { ...area, ...left, doors: left.door_count - left.open.length };
+  const { items } = await sendSigned(storeSession, "/campaign/areas/held");
+  // The page derives the doors of "visits" from the building entrances, so it cannot show such an area without any.
+  const assigned = items.find((area) => area.mode === "tally" || area.entrances.length);
+  return assigned ? toStoredArea(assigned) : null;
 }
 
 /**
- * Whether the volunteer is done. If doors may be left it asks them, since they may not get the area back.
+ * Converts the server's area to the phone's, and replaces the server's list `doors` by a number. It adds:
+ *
+ *     advice    what to say at the doors, from the area's campaign
+ *     open      the doors that have not been knocked on
+ *     later     the doors to come back to
+ *     reports   by door, the id of this phone's report
+ *
+ * @param {Campaign["HeldAreaResponse"]} response
+ * @returns {Area}
+ */
+function toStoredArea(response) {
+  const { campaign, round: _onlyForDoorsLeft, ...fields } = response;
+  const area = { ...fields, advice: campaign?.text, reports: {} };
+  if (area.mode === "tally") return { ...area, doors: 0, open: [], later: [] };
+  const { door_count, open, later } = doorsLeft(response);
+  return { ...area, door_count, open, later, doors: door_count - open.length };
+}
+
+/**
+ * Returns whether the volunteer is done. If doors may be left it asks them, since they may not get the area back.
  * @param {Area} area
  */
-export function confirmDone({ doors, door_count }) {
-  if (!door_count) return confirm(t("area.leave"));
-  const count = door_count - doors;
+export function confirmDone({ doors: knocked, door_count: total }) {
+  if (!total) return confirm(t("area.leave"));
+  const count = total - knocked;
   return count <= 0 || confirm(t("area.doors_left", { count }));
 }
 
 /**
- * Gives the area back. The next volunteer gets it if doors are left.
+ * Gives the area back. With named doors left it is "unfinished", and goes to the next volunteer. A tally does not say
+ * which doors are left, so the volunteer's word that it is "done" is accepted.
  * @param {Area} area
  */
 export async function releaseArea({ assignment_id: assignmentId }) {
-  // The server refuses "done" until it has a report of the area. Its results may also reopen doors, or end the area.
-  await sendQueue(keepSession);
+  // Send the stored reports first. If the server rejects one, its door may be open again, or the area may be gone.
+  await sendQueue(storeSession);
   if (log.area?.assignment_id !== assignmentId) return;
-  const { mode, doors, door_count } = log.area;
-  const hasDoorsLeft = mode === "visits" && doors < (door_count ?? 0);
-  await release(log.area, hasDoorsLeft ? "unfinished" : "done");
-  await changeLog({ type: "endArea", assignmentId });
+  const { mode, doors: knocked, door_count: total } = log.area;
+  const hasNamedDoorsLeft = mode === "visits" && knocked < (total ?? 0);
+  await postRelease(log.area, hasNamedDoorsLeft ? "unfinished" : "done");
+  await updateLog({ type: "endArea", assignmentId });
 }
 
 /**
@@ -105,13 +135,14 @@ export async function releaseArea({ assignment_id: assignmentId }) {
  * @param {Campaign["ReleaseRequest"]["reason"]} reason
  * @returns {Promise<void>}
  */
-async function release(area, reason) {
+async function postRelease(area, reason) {
   const { area_id, assignment_id } = area;
   try {
-    await sendSigned(keepSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
+    await sendSigned(storeSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
   } catch (error) {
-    const hasNoDoors = reason === "done" && error instanceof ApiError && error.errors.reason;
-    if (hasNoDoors) return release(area, "unfinished");
+    // The server refuses the reason "done" if no door of the area has been reported.
+    const isReasonRefused = error instanceof ApiError && error.errors.reason;
+    if (reason === "done" && isReasonRefused) return postRelease(area, "unfinished");
     // An officer may have taken the area back, deleted it, or merged its unit into another.
     const isGone = hasErrorCode(error, "already_recorded", "area_not_assigned", "not_found", "forbidden");
     if (!isGone) throw error;
@@ -119,7 +150,7 @@ async function release(area, reason) {
 }
 
 /**
- * For a tally only. With visits, the stairwell shows the addresses.
+ * Lists the street addresses of a tally. In the mode "visits", `stairwell.js` shows them with their doors.
  * @param {Area} area
  */
 const renderAddresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("area.addresses")}>
@@ -127,23 +158,27 @@ const renderAddresses = ({ entrances }) => html`<ul class="addresses" aria-label
 </ul>`;
 
 /**
- * Without addresses, a border alone does not say which streets are meant.
+ * Links to a map, because without addresses, the area's outline does not say which streets are meant.
  * @param {Campaign["GeoPolygon"]} polygon
  */
-const renderMapLink = (
-  polygon,
-) => html`<a href="https://www.openstreetmap.org/?bbox=${boundsOfBorders([polygon]).join(",")}"
+function renderMapLink(polygon) {
+  const bounds = boundsOfBorders([polygon]).join(",");
+  return html`<a href="https://www.openstreetmap.org/?bbox=${bounds}"
   target="_blank" rel="noreferrer">${t("area.map")}</a>`;
-
-/** @type {(doors: number, door_count: number) => unknown} */
-const renderProgress = (doors, door_count) => html`<span id="doors">${t("area.progress", { doors, door_count })}</span>
-  <progress aria-labelledby="doors" max=${door_count} value=${doors}></progress>`;
+}
 
 /** @param {Area} area */
-export const renderAreaProgress = (area) => html`
+function renderKnockedDoors({ doors, door_count }) {
+  if (!door_count) return html`<span>${t("area.knocked", { count: doors })}</span>`;
+  return html`<span id="doors">${t("area.progress", { doors, door_count })}</span>
+  <progress aria-labelledby="doors" max=${door_count} value=${doors}></progress>`;
+}
+
+/** @param {Area} area */
+export const renderAreaSummary = (area) => html`
   <div class="area">
     <h2>${area.name}</h2>
-    ${area.door_count ? renderProgress(area.doors, area.door_count) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
+    ${renderKnockedDoors(area)}
   </div>
   ${area.polygon ? renderOutline([area.polygon], t("area.outline")) : nothing}
   ${area.polygon && !area.entrances.length ? renderMapLink(area.polygon) : nothing}
@@ -151,14 +186,17 @@ export const renderAreaProgress = (area) => html`
   ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
 
 /**
+ * Renders the buttons with which the volunteer reports what happened at a door.
  * @param {(outcome: Outcome) => void} onOutcome
- * @param {Outcome | null} currentOutcome what the door is known to have already
+ * @param {Outcome | null} currentOutcome The outcome that the door is known to have already.
  */
-export const renderOutcomeButtons = (onOutcome, currentOutcome) => html`<div class="outcomes">
-  ${OUTCOMES.map(
-    (
-      outcome,
-    ) => html`<button class=${outcome === "conversation" ? "primary" : ""} ?disabled=${outcome === currentOutcome}
-      @click=${() => onOutcome(outcome)}>${t(`outcome.${outcome}`)}</button>`,
-  )}
+export function renderOutcomeButtons(onOutcome, currentOutcome) {
+  /** @param {Outcome} outcome */
+  function renderButton(outcome) {
+    return html`<button class=${outcome === "conversation" ? "primary" : ""} ?disabled=${outcome === currentOutcome}
+      @click=${() => onOutcome(outcome)}>${t(`outcome.${outcome}`)}</button>`;
+  }
+  return html`<div class="outcomes">
+  ${OUTCOMES.map(renderButton)}
 </div>`;
+}

@@ -4,14 +4,14 @@ import { sendSigned } from "../../api/requests.js";
 import { readState, saveState } from "../../canvass/storage.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { keepSession } from "./sender.js";
+import { storeSession } from "./sender.js";
 
 let latest = await readState("board_answer");
 
 export async function refreshBoardAnswer() {
   try {
     /** @type {Campaign["LatestBoardAnswerResponse"]} */
-    const response = await sendSigned(keepSession, "/campaign/board-answers/latest");
+    const response = await sendSigned(storeSession, "/campaign/board-answers/latest");
     latest = response.latest;
     await saveState("board_answer", latest);
   } catch {
@@ -21,11 +21,11 @@ export async function refreshBoardAnswer() {
 
 /**
  * The answer is unfolded until the day's first conversation.
- * @param {boolean} isBeginning
+ * @param {boolean} isOpen
  */
-export const renderLatestBoardAnswer = (isBeginning) =>
+export const renderLatestBoardAnswer = (isOpen) =>
   latest
-    ? html`<details class="board-answer" ?open=${isBeginning}>
+    ? html`<details class="board-answer" ?open=${isOpen}>
         <summary>${t("board_answer.title")}</summary>
         <p><strong>${latest.question}</strong></p>
         <p class="words">${latest.text}</p>

@@ -1,4 +1,13 @@
-/** The form for conversations, and what can follow one at a door: its topics, and a QR code to scan. */
+/**
+ * Two parts of the page on which a volunteer reports conversations with voters:
+ *
+ * - What follows a conversation at a door: a picker for the topics that came up, and a QR code for a voter who wants to
+ *   know more. The code opens the local unit's public page, and carries the report's id, so that a sign-up there can be
+ *   credited to the conversation.
+ * - The form for conversations away from an area's doors. Their *arena* is where they took place.
+ *
+ * A *tap* is a press of a button that made a report. `shownLog` is the state that the phone stores and its tabs share.
+ */
 
 import { isOwnTap, shownLog } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
@@ -6,63 +15,86 @@ import { translate } from "../../texts/language.js";
 import { programme, publicPaths } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 
-/** @import { Area, Arena, Last } from "../../canvass/types.js" */
+/** @import { Area, Arena, Tap } from "../../canvass/types.js" */
 
 /** @type {Arena[]} */
 const ARENAS = ["door", "workplace", "neighbourhood", "own_network", "phone", "online", "member_activity"];
 const MAX_COUNT = 300;
 
 /**
- * After a conversation: topics to choose, and the QR code. Showing it adds a history entry, so that Back closes it.
- * @param {{last: Last | null, area: Area, unit: string}} shown
- * @param {(topic: string) => void} onTopic
- * @param {() => void} rerender
+ * Returns whether the last tap's topics can still change, which a sent report's cannot. Only a conversation at a door
+ * has `topicsUntil`, until which it is held back. A tap from another tab may have been sent without `isSent`.
+ * @param {Tap} lastTap
  */
-export function renderAfterConversation({ last, area, unit }, onTopic, rerender) {
-  if (!last?.count) return nothing;
-  const [id] = last.ids;
-  const showCode = () => {
-    if (history.state !== id) history.pushState(id, "");
-    rerender();
-  };
-  const canGetTopics = Boolean(last.topicsUntil) && !last.isSent && isOwnTap(shownLog);
-  return html`<div class="more">
-      <button @click=${showCode}>${t("after.wants_more")}</button>
-      ${area.topics.length ? renderTopicPicker(area.topics, last.topics, canGetTopics ? onTopic : null) : nothing}
-    </div>
-    ${history.state === id ? renderCode(`${location.origin}${publicPaths.meet}/${unit}#c=${id}`) : nothing}`;
+function canEditTopics(lastTap) {
+  const isConversationAtDoor = Boolean(lastTap.topicsUntil);
+  return isConversationAtDoor && !lastTap.isSent && isOwnTap(shownLog);
 }
 
 /**
- * Choosing a topic again takes it back. The first option shows what is chosen.
+ * Renders the topic picker and the QR code's button, if the last tap reported a conversation.
+ * @param {{lastTap: Tap | null, area: Area, unit: string}} state
+ * @param {(topic: string) => void} onTopic
+ * @param {() => void} rerender
+ */
+export function renderAfterConversation({ lastTap, area, unit }, onTopic, rerender) {
+  const hasConversation = lastTap?.count;
+  if (!hasConversation) return nothing;
+  const [reportId] = lastTap.ids; // A tap with a conversation has exactly one report.
+  // The open QR code is an entry in the browser's history, so that Back closes it.
+  const isQrCodeOpen = () => history.state === reportId;
+  const openQrCode = () => {
+    if (!isQrCodeOpen()) history.pushState(reportId, "");
+    rerender();
+  };
+  const publicPageUrl = `${location.origin}${publicPaths.meet}/${unit}#c=${reportId}`;
+  const onTopicIfEditable = canEditTopics(lastTap) ? onTopic : null;
+  return html`<div class="more">
+      <button @click=${openQrCode}>${t("after.wants_more")}</button>
+      ${area.topics.length ? renderTopicPicker(area.topics, lastTap.topics, onTopicIfEditable) : nothing}
+    </div>
+    ${isQrCodeOpen() ? renderQrDialog(publicPageUrl) : nothing}`;
+}
+
+/**
+ * Returns a topic's name from the organisation's configuration.
+ * @param {string} topic
+ */
+const topicName = (topic) => translate(programme.topics[topic]) || topic;
+
+/**
+ * Renders a `select` in which choosing a topic toggles it. It shows its first option, which lists the chosen topics.
  * @param {string[]} topics
  * @param {string[]} chosen
- * @param {((topic: string) => void) | null} onTopic null once the topics cannot change
+ * @param {((topic: string) => void) | null} onTopic Null once the topics cannot change.
  */
 function renderTopicPicker(topics, chosen, onTopic) {
   /** @param {{target: HTMLSelectElement}} event */
-  const choose = ({ target }) => {
+  const onChange = ({ target }) => {
     const topic = target.value;
     target.value = "";
     onTopic?.(topic);
   };
-  /** @param {string} topic */
-  const name = (topic) => translate(programme.topics[topic]) || topic;
   // The first use of a locale is slow on a phone, so the names are sorted without one.
-  const sorted = [...topics].sort((a, b) => (name(a).toLowerCase() < name(b).toLowerCase() ? -1 : 1));
-  return html`<select aria-label=${t("after.topic")} ?disabled=${!onTopic} @change=${choose}>
-    <option value="">${chosen.map(name).join(", ") || t("after.topic")}</option>
-    ${sorted.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${name(topic)}</option>`)}
+  const sorted = [...topics].sort((a, b) => (topicName(a).toLowerCase() < topicName(b).toLowerCase() ? -1 : 1));
+  const options = sorted.map(
+    (topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${topicName(topic)}</option>`,
+  );
+  return html`<select aria-label=${t("after.topic")} ?disabled=${!onTopic} @change=${onChange}>
+    <option value="">${chosen.map(topicName).join(", ") || t("after.topic")}</option>
+    ${options}
   </select>`;
 }
 
 /**
- * The code fills the screen. The phone renders it, so that it also works offline.
+ * Renders a dialog with a QR code. The phone generates the code itself, so that this also works offline.
  * @param {string} url
  */
-function renderCode(url) {
-  drawCode(url);
-  return html`<dialog aria-label=${t("after.wants_more")} @close=${() => history.state && history.back()}>
+function renderQrDialog(url) {
+  paintAndOpenAfterRender(url);
+  // The Close button removes the dialog's history entry, unless Back has already done so.
+  const onClose = () => history.state && history.back();
+  return html`<dialog aria-label=${t("after.wants_more")} @close=${onClose}>
     <form method="dialog">
       <p>${t("after.scan")}</p>
       <canvas role="img" aria-label=${t("after.wants_more")}></canvas>
@@ -72,10 +104,11 @@ function renderCode(url) {
 }
 
 /**
- * Renders the code and opens its dialog, unless the user has gone back since.
+ * Paints the QR code on the page's only canvas, and opens its dialog. Both exist by the time the `await` is over,
+ * unless the volunteer has gone back since.
  * @param {string} url
  */
-async function drawCode(url) {
+async function paintAndOpenAfterRender(url) {
   const { generate } = await import("../../lib/lean-qr/nano.mjs");
   const canvas = document.querySelector("canvas");
   if (!canvas) return;
@@ -85,37 +118,42 @@ async function drawCode(url) {
 }
 
 /**
- * @param {{arena: Arena, count: number}} form what the user has chosen, which this changes
- * @param {unknown} last the line about the last report
+ * @param {{arena: Arena, count: number}} form What the volunteer has chosen. The fields write to this object.
+ * @param {unknown} lastTapLine The rendered line that says what was saved last.
  * @param {() => void} onSave
  * @param {() => void} rerender
  */
-export function renderReportForm(form, last, onSave, rerender) {
-  const { arena, count } = form;
+export function renderReportForm(form, lastTapLine, onSave, rerender) {
+  const { arena: chosenArena, count } = form;
   /** @param {number} value */
   const setCount = (value) => {
     form.count = Math.min(Math.max(1, Math.trunc(value)), MAX_COUNT);
     rerender();
   };
   /** @param {{target: HTMLSelectElement}} event */
-  const setArena = ({ target }) => Object.assign(form, { arena: ARENAS[target.selectedIndex] });
+  const setArena = ({ target }) => {
+    form.arena = ARENAS[target.selectedIndex];
+  };
   /** @param {SubmitEvent} event */
   const submit = (event) => {
     event.preventDefault();
     onSave();
   };
+  const options = ARENAS.map(
+    (arena) => html`<option value=${arena} .selected=${arena === chosenArena}>${t(`arena.${arena}`)}</option>`,
+  );
   return html`<form @submit=${submit}>
     <div class="card">
       <div class="field">
         <label for="arena">${t("form.where")}</label>
         <select id="arena" @change=${setArena}>
-          ${ARENAS.map((listedArena) => html`<option value=${listedArena} .selected=${listedArena === arena}>${t(`arena.${listedArena}`)}</option>`)}
+          ${options}
         </select>
       </div>
       ${renderCountField(count, setCount)}
     </div>
     <div class="thumb">
-      <p class="last" role="status">${last}</p>
+      <p class="last" role="status">${lastTapLine}</p>
       <button class="primary">${t("form.save", { count })}</button>
     </div>
   </form>`;
@@ -125,14 +163,18 @@ export function renderReportForm(form, last, onSave, rerender) {
  * @param {number} count
  * @param {(count: number) => void} setCount
  */
-const renderCountField = (count, setCount) => html`<div class="field">
+function renderCountField(count, setCount) {
+  /** @param {{target: HTMLInputElement}} event */
+  const onChange = ({ target }) => setCount(target.valueAsNumber || 1);
+  return html`<div class="field">
   <label for="count">${t("form.how_many")}</label>
   <div class="row">
     <button type="button" aria-label=${t("form.fewer")} ?disabled=${count <= 1}
       @click=${() => setCount(count - 1)}>−</button>
     <input id="count" type="number" inputmode="numeric" min="1" max=${MAX_COUNT} required .value=${String(count)}
-      @change=${(/** @type {{target: HTMLInputElement}} */ event) => setCount(event.target.valueAsNumber || 1)}>
+      @change=${onChange}>
     <button type="button" aria-label=${t("form.more")} ?disabled=${count >= MAX_COUNT}
       @click=${() => setCount(count + 1)}>+</button>
   </div>
 </div>`;
+}

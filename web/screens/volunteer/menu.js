@@ -31,7 +31,7 @@ async function signOut() {
   location.replace("/start");
 }
 
-async function describeCode() {
+async function fetchCodeMessage() {
   // The volunteer is about to put this phone away.
   await sendAll();
   /** @type {Access["CodeResponse"]} */
@@ -53,28 +53,28 @@ function toggleMenu({ type, target }) {
 addEventListener("click", toggleMenu);
 addEventListener("keydown", (event) => event.key === "Escape" && toggleMenu(event));
 
-/** @param {(request: () => Promise<unknown>) => void} ask */
-const renderOtherDeviceButton = (ask) =>
-  html`<button ?disabled=${status.isWaiting} @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>`;
+/** @param {(request: () => Promise<unknown>) => void} runOnline */
+const renderOtherDeviceButton = (runOnline) =>
+  html`<button ?disabled=${status.isWaiting} @click=${() => runOnline(fetchCodeMessage)}>${t("menu.other_device")}</button>`;
 
-const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
+const renderDemoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
 
 /**
  * @param {Session} session
  * @param {boolean} isEnded
- * @param {(request: () => Promise<unknown>) => void} ask runs what needs coverage, and shows the text that it returns
+ * @param {(request: () => Promise<unknown>) => void} runOnline Runs a request, and shows the text that it returns.
  */
-export const renderHeader = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBar() : nothing}<div>
+export const renderHeader = (session, isEnded, runOnline) => html`<header>${IS_DEMO ? renderDemoBar() : nothing}<div>
   ${renderLogoImage()}
   <p><strong>${session.unit_name}</strong>
     <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
   <button class="quiet" id="menu-button" aria-controls="menu" aria-expanded="false">${t("menu.title")}</button>
   <div id="menu" class="card">
     <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
-    ${status.access === "closed" || isProposing() ? nothing : renderProposalButton(ask)}
+    ${status.access === "closed" || isProposing() ? nothing : renderProposalButton(runOnline)}
     ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
-    ${status.access === "closed" || isEnded ? nothing : renderOtherDeviceButton(ask)}
-    <button ?disabled=${status.isWaiting} @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
+    ${status.access === "closed" || isEnded ? nothing : renderOtherDeviceButton(runOnline)}
+    <button ?disabled=${status.isWaiting} @click=${() => runOnline(signOut)}>${t("menu.sign_out")}</button>
     <a href=${publicPaths.privacy} target="_blank">${t("menu.privacy")}</a>
   </div>
 </div></header>`;

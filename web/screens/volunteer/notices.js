@@ -1,19 +1,33 @@
-/** What a volunteer must know about reports that wait or were refused, and about their access. */
+/**
+ * The notices on the page where a volunteer reports doors and conversations. They are about:
+ *
+ * - The queue of `unsent` entries, which the phone stores until the server has answered. An entry is a report, or the
+ *   cancellation of one, after an undo or a correction.
+ * - Entries that the server has rejected, each for a `cause`.
+ * - The phone's access, which the volunteer got by opening a link that is valid for one unit and until a certain time.
+ *   `status.access` is "closed" if the phone is signed out, and "withdrawn" if an officer has shut it out.
+ */
 
-import { storage } from "../../canvass/queue.js";
+import { storageStatus } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { status } from "./sender.js";
-import { now } from "./today.js";
+import { serverNow } from "./today.js";
 
-/** @import { Entry, Refused, Remark } from "../../canvass/types.js" */
+/** @import { Entry, RefusedReport, Remark } from "../../canvass/types.js" */
 
 const LONG_WAIT_MS = 24 * 3600_000;
 
 /** @param {Entry[]} unsent */
-export function renderQueueState({ length: count }) {
-  const state = !count ? "all_sent" : status.isOnline && navigator.onLine ? "sending" : "waiting";
-  return html`<span class="tag ${state}" role="status">${t(`queue.${state}`, { count })}</span>`;
+function queueState(unsent) {
+  if (!unsent.length) return "all_sent";
+  return status.isOnline && navigator.onLine ? "sending" : "waiting";
+}
+
+/** @param {Entry[]} unsent */
+export function renderQueueState(unsent) {
+  const state = queueState(unsent);
+  return html`<span class="tag ${state}" role="status">${t(`queue.${state}`, { count: unsent.length })}</span>`;
 }
 
 /** @param {string} message */
@@ -26,29 +40,40 @@ export const renderWithdrawn = () =>
  * Replaces the page when it cannot work at all.
  * @param {string} message
  */
-export const renderObstacle = (message) => html`<main><h1>${t("page.title")}</h1>
+export const renderFatalError = (message) => html`<main><h1>${t("page.title")}</h1>
   ${renderWarning(message)}
   <button class="primary" @click=${() => location.reload()}>${t("page.again")}</button>
 </main>`;
 
 /**
  * @param {Entry[]} unsent
- * @param {boolean} isEnded
+ * @param {boolean} isEnded Whether the link's time is up.
  */
 export function renderNotices(unsent, isEnded) {
   const messages = [];
-  if (status.access === "closed") messages.push(t(isEnded ? "notice.closed_and_ended" : "notice.closed"));
+  const isSignedOut = status.access === "closed";
+  if (isSignedOut) messages.push(t(isEnded ? "notice.closed_and_ended" : "notice.closed"));
   else if (isEnded) messages.push(t("notice.ended"));
-  if (unsent.length && (storage === "full" || storage === "lost")) messages.push(t(`notice.${storage}`));
-  if (unsent.some((entry) => entry.conversations === null)) messages.push(t("notice.correcting"));
-  const hasWaitedLong = unsent.some(({ body }) => now() - Date.parse(body.made_at) > LONG_WAIT_MS);
-  if (hasWaitedLong && status.access !== "closed") messages.push(t("notice.waits_long"));
+
+  // "lost" means that the browser has dropped the connection to its database.
+  if (unsent.length && (storageStatus === "full" || storageStatus === "lost"))
+    messages.push(t(`notice.${storageStatus}`));
+
+  // The phone forgets what it has reported at earlier doors, so it may not know how a correction changes the count.
+  const isCountUncertain = unsent.some((entry) => entry.conversations === null);
+  if (isCountUncertain) messages.push(t("notice.correcting"));
+
+  const hasWaitedLong = unsent.some(({ body }) => serverNow() - Date.parse(body.made_at) > LONG_WAIT_MS);
+  if (hasWaitedLong && !isSignedOut) messages.push(t("notice.waits_long"));
+
+  // The page needs a service worker to open offline, and browsers offer those only over HTTPS.
   if (!navigator.serviceWorker) messages.push(t("notice.needs_tls"));
   return messages.map(renderWarning);
 }
 
 /**
- * Refusals that concern a door or an undo: why, and what follows from it.
+ * Renders the *remarks*, which tell of rejections that the volunteer can only acknowledge. Each has a cause and an
+ * effect, such as "The area had been taken back." and "3 doors were not recorded."
  * @param {Remark[]} remarks
  * @param {(id: string) => void} onDismiss
  */
@@ -61,15 +86,20 @@ export const renderRemarkNotices = (remarks, onDismiss) =>
   );
 
 /**
- * Whether the form could save the conversations after all: under today's link, or fewer of them.
- * @param {Refused} report
+ * Returns whether the conversations might be accepted if the volunteer reported them again.
+ * @param {RefusedReport} report
  */
-const isCorrectable = ({ cause, count }) => cause === "outside_link" || (cause === "daily_limit" && count > 1);
+function isCorrectable({ cause, count }) {
+  // The report's time or unit was not covered by the phone's link. A new report would be made under the current link.
+  if (cause === "outside_link") return true;
+  // Fewer conversations might fit within the phone's daily limit.
+  return cause === "daily_limit" && count > 1;
+}
 
 /**
- * Conversations that the server refused: why, and what the volunteer can do.
- * @param {Refused[]} reports
- * @param {((report: Refused) => void) | null} onCorrect null if the phone can report no more
+ * Lists the rejected reports of conversations. A report's `arena` is where they took place, such as "workplace".
+ * @param {RefusedReport[]} reports
+ * @param {((report: RefusedReport) => void) | null} onCorrect Null if no new report can be made now.
  * @param {(id: string) => void} onRemove
  */
 export function renderRefusedReports(reports, onCorrect, onRemove) {

@@ -4,11 +4,11 @@ import { ApiError, newId, sendSigned } from "../../api/requests.js";
 import { hasUnsaved, noteInput } from "../../api/unsaved.js";
 import { html } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
-import { keepSession, status } from "./sender.js";
+import { status, storeSession } from "./sender.js";
 
 /**
  * Runs what needs coverage, and shows the text that it returns.
- * @typedef {(request: () => Promise<unknown>) => void} Ask
+ * @typedef {(request: () => Promise<unknown>) => void} RunOnline
  */
 
 /**
@@ -20,40 +20,40 @@ let retryId = null;
 export const isProposing = () => retryId !== null;
 
 /** @type {(id: string | null) => Promise<void>} */
-async function setForm(id) {
+async function setRetryId(id) {
   retryId = id;
 }
 
-/** @param {Ask} ask */
-export const renderProposalButton = (ask) =>
-  html`<button ?disabled=${status.isWaiting} @click=${() => ask(() => setForm(newId()))}>${t("proposal.open")}</button>`;
+/** @param {RunOnline} runOnline */
+export const renderProposalButton = (runOnline) =>
+  html`<button ?disabled=${status.isWaiting} @click=${() => runOnline(() => setRetryId(newId()))}>${t("proposal.open")}</button>`;
 
 /** @type {(unit: string, values: FormData) => Promise<string>} */
-async function send(unit, values) {
+async function sendProposal(unit, values) {
   const body = { retry_id: retryId, unit, text: String(values.get("text")).trim() };
   try {
-    await sendSigned(keepSession, "/campaign/door-proposals", body);
+    await sendSigned(storeSession, "/campaign/door-proposals", body);
   } catch (error) {
     if (error instanceof ApiError && "text" in error.errors) return t("proposal.impersonal");
     // The id is in use if an earlier attempt arrived, and only its response was lost.
     if (!(error instanceof ApiError && error.code === "id_in_use")) throw error;
-    await setForm(null);
+    await setRetryId(null);
     return t("proposal.sent_earlier");
   }
-  await setForm(null);
+  await setRetryId(null);
   return t("proposal.sent");
 }
 
-/** @type {(unit: string, ask: Ask) => unknown} */
-export function renderProposalForm(unit, ask) {
+/** @type {(unit: string, runOnline: RunOnline) => unknown} */
+export function renderProposalForm(unit, runOnline) {
   /** @param {SubmitEvent & {target: HTMLFormElement}} event */
   const submit = (event) => {
     event.preventDefault();
     const values = new FormData(event.target);
-    ask(() => send(unit, values));
+    runOnline(() => sendProposal(unit, values));
   };
   const cancel = () => {
-    if (!hasUnsaved(document) || confirm(t("proposal.discard"))) ask(() => setForm(null));
+    if (!hasUnsaved(document) || confirm(t("proposal.discard"))) runOnline(() => setRetryId(null));
   };
   return html`<form @input=${noteInput} @submit=${submit}>
     <div class="card">

@@ -1,14 +1,24 @@
-/** Decides when the queue is sent, and knows what hinders it. */
+/**
+ * Decides when a volunteer's phone sends the door-knocking reports that it has stored in `log.queue`, and tracks
+ * whether the phone is online and signed in.
+ *
+ * A *tap* is a press of a button that made one or more reports. `ids` are its reports, and the first of them also
+ * identifies the tap. A tap is normally sent after 5 seconds. A conversation at a door waits for 30 seconds, until its
+ * `topicsUntil`, so that the volunteer can add what it was about, because a report cannot change once it is sent. Only
+ * the last tap is ever held back.
+ *
+ * The phone's *session* is its access to one canvass (an occasion of door-knocking), for a `unit` such as a branch, and
+ * `until` a certain time. Requests need a token, which is valid for ten minutes.
+ */
 
 import { ApiError, isAboutSession, isTokenDue, renewToken, ServiceUnavailableError } from "../../api/requests.js";
 import { sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
 import { deleteStoredData, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
 import { readState, saveState } from "../../canvass/storage.js";
 
-/** @import { Last, Session } from "../../canvass/types.js" */
+/** @import { Session, Tap } from "../../canvass/types.js" */
 
 const AFTER_TAP_MS = 5000;
-/** After a conversation, the volunteer may add topics. A report that was sent never changes. */
 export const TOPICS_WAIT_MS = 30_000;
 const MAX_RETRY_SECONDS = 30;
 const TOKEN_CHECK_MS = 60_000;
@@ -16,45 +26,59 @@ const TOKEN_CHECK_MS = 60_000;
 /**
  * @typedef {object} Status
  * @property {Session | null} session
- * @property {"unknown" | "open" | "closed" | "withdrawn"} access unknown until the server has answered
+ * @property {"unknown" | "open" | "closed" | "withdrawn"} access "unknown" until the server has answered. "closed"
+ *   means signed out: the reports are kept until the volunteer signs in again. "withdrawn" means that an officer has
+ *   shut the phone out: the reports are deleted.
  * @property {boolean} isOnline
- * @property {boolean} isWaiting whether a button waits for the server's response
- * @property {boolean} isSigningOut whether the phone is about to be emptied, which would delete a new tap
+ * @property {boolean} isWaiting Whether a button waits for the server's response.
+ * @property {boolean} isSigningOut Whether the stored data is about to be deleted, so that a new tap would be lost.
  */
 
 /** @type {Status} */
 export const status = { session: null, access: "unknown", isOnline: true, isWaiting: false, isSigningOut: false };
 
+/** Renders the page again. The page provides it through `startSending`. */
 export let rerender = () => {};
 let retryTimer = 0;
-let failures = 0;
+let failuresInARow = 0;
 
-/** @param {Last} last */
-const waitsForTopics = (last) => Date.now() < (last.topicsUntil ?? 0);
+/** @param {Tap} tap */
+const waitsForTopics = (tap) => Date.now() < (tap.topicsUntil ?? 0);
 
 /**
  * Sends now, and again when the volunteer leaves the page or comes back, and when coverage returns.
- * @param {() => void} onChange
+ * @param {() => void} rerenderPage
  */
-export function startSending(onChange) {
-  rerender = onChange;
+export function startSending(rerenderPage) {
+  rerender = rerenderPage;
   addEventListener("online", sendDue);
-  addEventListener("pagehide", leave);
-  addEventListener("click", ({ target }) => target instanceof Element && target.closest("a[href]") && leave());
-  document.addEventListener("visibilitychange", () => (document.hidden ? leave() : catchUp().then(sendAll)));
-  onChangeInOtherTab(catchUp);
-  // A page that is closing has no time to renew its token.
-  setInterval(() => !document.hidden && isTokenDue() && sendDue(), TOKEN_CHECK_MS);
+  addEventListener("pagehide", sendOnLeaving);
+  addEventListener("click", ({ target }) => {
+    const isOnLink = target instanceof Element && target.closest("a[href]");
+    if (isOnLink) sendOnLeaving();
+  });
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) sendOnLeaving();
+    else catchUpWithOtherTabs().then(sendAll);
+  });
+  onChangeInOtherTab(catchUpWithOtherTabs);
+  // Sending renews the token. Keep it fresh, because a page that is closing has no time to renew it.
+  setInterval(() => {
+    if (!document.hidden && isTokenDue()) sendDue();
+  }, TOKEN_CHECK_MS);
   return sendAll();
 }
 
 /**
- * Sends a tap when its time has come. Each tap has its own timer, so later taps never postpone it.
- * @param {Last} tap
+ * Sends a tap when its wait is over. Each tap has its own timer, so later taps never postpone it.
+ * @param {Tap} tap
  */
 export function sendLater(tap) {
-  /** @param {Last} last */
-  const mustWait = (last) => last.ids[0] !== tap.ids[0] && waitsForTopics(last);
+  /** @param {Tap} lastTap The last tap when the timer fires. A newer conversation keeps its own time for topics. */
+  function mustWait(lastTap) {
+    const isNewer = lastTap.ids[0] !== tap.ids[0];
+    return isNewer && waitsForTopics(lastTap);
+  }
   setTimeout(() => trySending(mustWait), tap.topicsUntil ? TOPICS_WAIT_MS : AFTER_TAP_MS);
   if (isTokenDue()) sendDue();
 }
@@ -64,38 +88,43 @@ export const sendDue = () => trySending(waitsForTopics);
 
 export const sendAll = () => trySending(() => false);
 
-async function leave() {
+async function sendOnLeaving() {
   if (status.access === "withdrawn") return;
-  // A page that is only hidden may get the time to renew its token, and to send what did not fit.
+  // This request outlives the page, but it cannot renew the token, and browsers limit its size to 64 KiB.
   await sendBeforeLeaving().catch(() => {});
+  // A page that is only hidden may get the time to send the rest in the normal way.
   await sendDue();
 }
 
-/** Reads what other tabs have done. One of them may have opened another canvass, which needs another token. */
-async function catchUp() {
+/** Reads what other tabs have stored. One of them may have joined another canvass, which needs another token. */
+async function catchUpWithOtherTabs() {
   await syncLog();
-  const stored = await readState("session");
+  const storedSession = await readState("session");
   const { session } = status;
-  const isSameSession = stored?.unit === session?.unit && stored?.until === session?.until;
-  if (stored && !isSameSession && status.access !== "withdrawn") {
-    await renewToken().then(keepSession).catch(noteFailure);
+  const isSameCanvass = storedSession?.unit === session?.unit && storedSession?.until === session?.until;
+  if (storedSession && !isSameCanvass && status.access !== "withdrawn") {
+    await renewToken().then(storeSession).catch(noteFailure);
   }
   rerender();
 }
 
-/** @param {(last: Last) => boolean} mustWait */
+/**
+ * Sends the queue, and schedules another attempt if anything is left in it.
+ * @param {(lastTap: Tap) => boolean} mustWait Says whether to hold the last tap back.
+ */
 async function trySending(mustWait) {
   if (status.access === "withdrawn") return;
   let retrySeconds = MAX_RETRY_SECONDS;
   try {
-    if (status.access !== "open" || isTokenDue()) await keepSession(await renewToken());
-    await sendQueue(keepSession, mustWait);
-    failures = 0;
+    if (status.access !== "open" || isTokenDue()) await storeSession(await renewToken());
+    await sendQueue(storeSession, mustWait);
+    failuresInARow = 0;
     status.isOnline = true;
   } catch (error) {
-    failures += 1;
-    const askedSeconds = error instanceof ServiceUnavailableError ? error.seconds : 0;
-    retrySeconds = Math.max(askedSeconds, Math.min(2 ** failures, MAX_RETRY_SECONDS));
+    failuresInARow += 1;
+    const backoffSeconds = Math.min(2 ** failuresInARow, MAX_RETRY_SECONDS);
+    const retryAfterSeconds = error instanceof ServiceUnavailableError ? error.seconds : 0;
+    retrySeconds = Math.max(retryAfterSeconds, backoffSeconds);
     await noteFailure(error);
   }
   clearTimeout(retryTimer);
@@ -104,12 +133,13 @@ async function trySending(mustWait) {
 }
 
 /**
- * Keeps what the server says about this device's session.
+ * Stores the session that came with a new token, but not the token. `seen_at` is when the server last confirmed it.
  * @param {Access["TokenResponse"]} response
  */
-export async function keepSession({ token, now, ...session }) {
+export async function storeSession({ token, now: serverTime, ...session }) {
   status.access = "open";
-  status.session = { ...session, difference: Date.parse(now) - Date.now(), seen_at: Date.now() };
+  const clockOffsetMs = Date.parse(serverTime) - Date.now();
+  status.session = { ...session, difference: clockOffsetMs, seen_at: Date.now() };
   await saveState("session", status.session);
 }
 
@@ -118,11 +148,11 @@ export async function keepSession({ token, now, ...session }) {
  * @param {unknown} error
  */
 export async function noteFailure(error) {
-  status.isOnline = error instanceof ApiError;
+  status.isOnline = error instanceof ApiError; // Even a refusal shows that the server was reached.
   if (isAboutSession(error, "unauthorized")) status.access = "closed";
   if (isAboutSession(error, "access_ended")) {
     status.access = "withdrawn";
-    // The browser may be deleting the same: the server asks it to.
+    // This can fail, because the server's response also asks the browser to delete the same data.
     await deleteStoredData().catch(() => {});
   }
 }

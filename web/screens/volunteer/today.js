@@ -1,100 +1,134 @@
 /**
- * Turns the volunteer's taps into changes of the phone's log, and has them sent.
- * A function that returns a text wants the page to show it.
+ * What the buttons on the volunteer's page do: report doors and conversations, undo, and choose topics. Each action
+ * updates the `log`, which is the state that the phone stores, and resolves to a message for the volunteer, or to "".
+ *
+ * - `log.queue` has the unsent *entries*. An entry's `body` is for the server: a *report*, or a *void* that cancels an
+ *   earlier report. Its `conversations` is what it adds to the day's count on the page: 1 for a conversation at a door,
+ *   -1 for the void of that, and null if the phone does not know.
+ * - `log.last` is the last *tap*, a press of a button that made one or more reports. Only this tap can be undone. `ids`
+ *   are its reports, and the first of them also identifies the tap.
+ * - `log.area` has the doors that are assigned to the volunteer `until` a certain time. In the mode "visits" a report
+ *   names its door. In the mode "tally" doors are only counted.
+ *
+ * A door's *outcome* is "conversation", "no_answer", "return_later" or "declined". For privacy, the phone keeps only
+ * the id of a door's report once the server has it. Correcting such a door, and undoing the correction, queues this:
+ *
+ *     the volunteer taps                  entries
+ *     "No answer", at a door with A       a void of A, and report B with the outcome "no_answer"
+ *     "Undo"                              a void of B, and report C with `repeats: A`, so the server copies A's outcome
  */
 
 import { newId } from "../../api/requests.js";
 import { doorState } from "../../canvass/changes.js";
-import { changeLog, isOwnTap, log } from "../../canvass/queue.js";
+import { isOwnTap, log, updateLog } from "../../canvass/queue.js";
 import { dayOf } from "../../canvass/time.js";
 import { t } from "../../texts/volunteer/index.js";
 import { sendAll, sendDue, sendLater, status, TOPICS_WAIT_MS } from "./sender.js";
 import { describeDoor, selectedDoor } from "./stairwell.js";
 
-/** @import { Area, Arena, Entry, Item, Last, Log, Outcome } from "../../canvass/types.js" */
+/** @import { Area, Arena, DoorBeforeTap, Entry, Item, Log, Outcome, Tap } from "../../canvass/types.js" */
 
-/** The server's time, since the phone's clock may be wrong. */
-export const now = () => Date.now() + (status.session?.difference ?? 0);
+/** Returns the server's time, since the phone's clock may be wrong. `difference` is the offset between the two. */
+export const serverNow = () => Date.now() + (status.session?.difference ?? 0);
 
 /**
- * The log's area, unless its time is up.
- * @param {Log} anyLog
+ * Returns a log's area, or null if it has none or the assignment has expired.
+ * @param {Log} log
  */
-export const heldArea = ({ area }) => (area && now() < Date.parse(area.until) ? area : null);
+export const currentArea = ({ area }) => (area && serverNow() < Date.parse(area.until) ? area : null);
 
-/** Forgets the area, with its reports' ids, if its time is up. */
 export async function forgetExpiredArea() {
-  if (log.area && !heldArea(log)) await changeLog({ type: "endArea", assignmentId: log.area.assignment_id });
+  if (log.area && !currentArea(log)) await updateLog({ type: "endArea", assignmentId: log.area.assignment_id });
 }
+
+/**
+ * Returns whether the log has ignored a tap or an undo, because another tab had changed what it was based on.
+ * @param {string} firstId The id of the tap's first report, or of the undo's first void.
+ */
+const wasIgnored = (firstId) => log.ignoredId === firstId;
 
 /**
  * @param {Partial<Item>} fields
  * @param {number | null} conversations
+ * @param {string} day The day whose count the entry changes.
  * @returns {Entry}
  */
-function newEntry(fields, conversations, day = dayOf(now())) {
-  const body = { id: newId(), unit: status.session?.unit ?? "", made_at: new Date(now()).toISOString(), ...fields };
+function createEntry(fields, conversations, day = dayOf(serverNow())) {
+  const madeAt = new Date(serverNow()).toISOString();
+  const body = { id: newId(), unit: status.session?.unit ?? "", made_at: madeAt, ...fields };
   return { body, conversations, day };
 }
 
-/** @param {Area} area */
-const placeOf = ({ area_id, assignment_id, unit }) => ({ area_id, assignment_id, unit });
-
 /**
- * The entry that voids a report. The phone knows the report's conversations only if it waits, or is the last tap's.
- * @param {string} reportId
- */
-function voidOf(reportId) {
-  const { last, queue } = log;
-  const known = last?.ids.includes(reportId)
-    ? { conversations: last.count, day: last.day }
-    : queue.find(({ body }) => body.id === reportId);
-  if (!known || known.conversations === null) return newEntry({ voids: reportId }, null);
-  return newEntry({ voids: reportId }, -known.conversations, known.day);
-}
-
-/**
- * The entry that gives a door the outcome of the report that a correction voided.
+ * Returns the fields that tie a report to its area.
  * @param {Area} area
- * @param {Last["doors"][number]} before the door before the correction
  */
-function repeatOf(area, { door, reportId, restores }) {
-  const fields = { ...placeOf(area), door, ...restores };
-  if (restores?.outcome) return newEntry(fields, restores.outcome === "conversation" ? 1 : 0);
-  const removed = log.queue.find(({ body }) => body.voids === reportId)?.conversations ?? null;
-  return newEntry(fields, removed === null ? null : -removed);
+const areaFields = ({ area_id, assignment_id, unit }) => ({ area_id, assignment_id, unit });
+
+/**
+ * Returns what a report has added to which day's count. That is known only for the last tap and for unsent reports.
+ * @param {string} reportId
+ * @returns {Pick<Entry, "conversations" | "day"> | undefined}
+ */
+function findAddedCount(reportId) {
+  const { last, queue } = log;
+  if (last?.ids.includes(reportId)) return { conversations: last.count, day: last.day };
+  return queue.find(({ body }) => body.id === reportId);
+}
+
+/** @param {string} reportId */
+function createVoid(reportId) {
+  const added = findAddedCount(reportId);
+  if (!added || added.conversations === null) return createEntry({ voids: reportId }, null);
+  return createEntry({ voids: reportId }, -added.conversations, added.day);
 }
 
 /**
- * What undoing a tap at the door must restore. The server knows the outcome of a report that it has accepted, but a
- * report that still waits may yet be refused, so its outcome is copied.
+ * Returns the report that gives a corrected door its earlier outcome again: C in the example above.
+ * @param {Area} area
+ * @param {DoorBeforeTap} doorBeforeTap
+ */
+function createRepeat(area, { door, reportId: earlierReportId, restores }) {
+  const fields = { ...areaFields(area), door, ...restores };
+  if (restores?.outcome) return createEntry(fields, restores.outcome === "conversation" ? 1 : 0);
+  // The outcome is unknown here. But if the earlier report's void is queued with -1, this report adds 1 back.
+  const queuedVoid = log.queue.find(({ body }) => body.voids === earlierReportId);
+  const voidConversations = queuedVoid?.conversations ?? null;
+  return createEntry(fields, voidConversations === null ? null : -voidConversations);
+}
+
+/**
+ * Returns what an undo needs to know about a door. If the phone has reported the door before, `restores` has the
+ * fields with which a new report gives it the same outcome.
  * @param {Area} area
  * @param {string} door
- * @returns {Last["doors"][number]}
+ * @returns {DoorBeforeTap}
  */
-function doorBeforeTap(area, door) {
+function snapshotDoor(area, door) {
   const state = doorState(area, door);
   const reportId = area.reports[door];
   if (!reportId) return { door, state };
-  const waiting = log.queue.find(({ body }) => body.id === reportId)?.body;
-  const restores = waiting ? { outcome: waiting.outcome, repeats: waiting.repeats } : { repeats: reportId };
-  return { door, state, reportId, restores };
+  const unsentReport = log.queue.find(({ body }) => body.id === reportId)?.body;
+  if (!unsentReport) return { door, state, reportId, restores: { repeats: reportId } };
+  // The server may yet refuse an unsent report, so copy it instead of referring to it. It has one of these two fields.
+  const { outcome, repeats } = unsentReport;
+  return { door, state, reportId, restores: { outcome, repeats } };
 }
 
 /**
- * Queues one tap's reports, after the voids of those that they replace, and makes it the tap that can be undone.
+ * Queues a tap's reports, after the voids of the reports that they replace, and schedules the sending.
  * @param {Entry[]} reports
- * @param {Pick<Last, "what" | "doors" | "assignment_id" | "topicsUntil">} description
+ * @param {Pick<Tap, "what" | "doors" | "assignment_id" | "topicsUntil">} details `what` describes the tap on the page.
  */
-async function save(reports, description) {
+async function saveTap(reports, details) {
   const ids = reports.map(({ body }) => body.id);
   const [{ conversations, day }] = reports;
-  const last = { ...description, ids, count: conversations ?? 0, day, topics: [] };
-  const voids = last.doors.flatMap(({ reportId }) => (reportId ? [voidOf(reportId)] : []));
-  await changeLog({ type: "tap", entries: [...voids, ...reports], last });
-  if (log.ignoredId === ids[0]) return t("page.changed_elsewhere");
-  sendLater(last);
-  // The day's count needs the server's response to a correction.
+  const tap = { ...details, ids, count: conversations ?? 0, day, topics: [] };
+  const voids = tap.doors.flatMap(({ reportId }) => (reportId ? [createVoid(reportId)] : []));
+  await updateLog({ type: "tap", entries: [...voids, ...reports], last: tap });
+  if (wasIgnored(ids[0])) return t("page.changed_elsewhere");
+  sendLater(tap);
+  // After a correction, the day's count may be wrong until the server has said what the void removed.
   if (voids.length) sendDue();
   // The volunteer may have left while the tap was being stored.
   if (document.hidden) sendAll();
@@ -102,63 +136,71 @@ async function save(reports, description) {
 }
 
 /**
- * @param {Arena} arena
+ * Reports conversations that belong to no area.
+ * @param {Arena} arena Where they took place, such as "workplace".
  * @param {number} count
  */
-export function saveElsewhere(arena, count) {
-  return save([newEntry({ arena, count }, count)], { what: [`${count} × ${t(`arena.${arena}`)}`], doors: [] });
+export function reportConversations(arena, count) {
+  const report = createEntry({ arena, count }, count);
+  const description = `${count} × ${t(`arena.${arena}`)}`;
+  return saveTap([report], { what: [description], doors: [] });
 }
 
 /**
- * Reports a door. In the mode "tally" that only adds to a total, and in the mode "visits" it is the selected door.
+ * Reports the door that the volunteer stands at: the selected door, or an unnamed one in the mode "tally".
  * @param {Outcome} outcome
  */
-export async function saveDoor(outcome) {
+export async function reportCurrentDoor(outcome) {
   const { area } = log;
-  if (area?.mode === "tally") return saveDoors([], outcome);
+  if (area?.mode === "tally") return reportDoors([], outcome);
   const door = area && selectedDoor(area);
-  return door ? saveDoors([door], outcome) : "";
+  return door ? reportDoors([door], outcome) : "";
 }
 
 /**
  * Reports one door, or a whole floor where nobody answered. An earlier report of a door from this phone is replaced.
- * @param {string[]} doors empty in the mode "tally", which names no doors
+ * @param {string[]} doors Empty in the mode "tally", where one unnamed door is reported.
  * @param {Outcome} outcome
  */
-export async function saveDoors(doors, outcome) {
+export async function reportDoors(doors, outcome) {
   const { area } = log;
   if (!area) return t("page.changed_elsewhere");
   const conversations = outcome === "conversation" ? 1 : 0;
   /** @param {string} [door] */
-  const report = (door) => newEntry({ ...placeOf(area), door, outcome }, conversations);
-  return save(doors.length ? doors.map(report) : [report()], {
+  const createReport = (door) => createEntry({ ...areaFields(area), door, outcome }, conversations);
+  const reports = doors.length ? doors.map(createReport) : [createReport()];
+  return saveTap(reports, {
     what: [t(`outcome.${outcome}`), ...doors.slice(-1).map(describeDoor)],
-    doors: doors.map((door) => doorBeforeTap(area, door)),
+    doors: doors.map((door) => snapshotDoor(area, door)),
     assignment_id: area.assignment_id,
+    // A conversation is held back while the volunteer chooses its topics. That wait is timed by the phone's own clock.
     topicsUntil: conversations ? Date.now() + TOPICS_WAIT_MS : undefined,
   });
 }
 
-export async function undo() {
+export async function undoLastTap() {
   const { last, area } = log;
   if (!last) return "";
-  const voids = last.ids.map(voidOf);
-  const repeats = last.doors.flatMap((before) => (area && before.reportId ? [repeatOf(area, before)] : []));
-  await changeLog({ type: "undo", tapId: last.ids[0], isOwnTap: isOwnTap(log), voids, repeats });
-  if (log.ignoredId === voids[0].body.id) return t("page.changed_elsewhere");
+  const voids = last.ids.map(createVoid);
+  const correctedDoors = last.doors.filter(({ reportId }) => reportId);
+  const repeats = area ? correctedDoors.map((door) => createRepeat(area, door)) : [];
+  // An unsent tap that was made in this browser tab (`isOwnTap`) is simply deleted, and then the voids are not used.
+  await updateLog({ type: "undo", tapId: last.ids[0], isOwnTap: isOwnTap(log), voids, repeats });
+  if (wasIgnored(voids[0].body.id)) return t("page.changed_elsewhere");
   sendDue();
   return "";
 }
 
 /**
- * Adds a topic to the last conversation, or takes it back.
+ * Adds a topic to the last conversation, or removes it. The log ignores this once the conversation has been sent.
  * @param {string} topic
  */
 export async function toggleTopic(topic) {
   const { last } = log;
   if (!last) return "";
-  const isAdded = !last.topics.includes(topic);
-  const topics = isAdded ? [...last.topics, topic] : last.topics.filter((otherTopic) => otherTopic !== topic);
-  await changeLog({ type: "setTopics", tapId: last.ids[0], topics });
-  return log.last?.topics.includes(topic) === isAdded ? "" : t("after.too_late");
+  const shouldAdd = !last.topics.includes(topic);
+  const topics = shouldAdd ? [...last.topics, topic] : last.topics.filter((otherTopic) => otherTopic !== topic);
+  await updateLog({ type: "setTopics", tapId: last.ids[0], topics });
+  const tookEffect = log.last?.topics.includes(topic) === shouldAdd;
+  return tookEffect ? "" : t("after.too_late");
 }

@@ -60,7 +60,7 @@ async function activate() {
  * @param {Request} request
  * @param {string} path
  */
-async function answer(request, path) {
+async function respondFromCache(request, path) {
   const cache = await caches.open(VERSION);
   return (await cache.match(path)) ?? fetch(request);
 }
@@ -69,5 +69,6 @@ worker.addEventListener("install", (event) => event.waitUntil(install()));
 worker.addEventListener("activate", (event) => event.waitUntil(activate()));
 worker.addEventListener("fetch", (event) => {
   const { origin, pathname } = new URL(event.request.url);
-  if (origin === worker.location.origin && FILES.includes(pathname)) event.respondWith(answer(event.request, pathname));
+  if (origin === worker.location.origin && FILES.includes(pathname))
+    event.respondWith(respondFromCache(event.request, pathname));
 });

@@ -34,7 +34,7 @@ function renderQuestions(fields) {
  * @param {Values} values
  * @returns {Promise<Ending>}
  */
-async function send(token, values) {
+async function sendAnswers(token, values) {
   const body = {
     token,
     participated: values.text("participated") === "yes",
@@ -59,7 +59,7 @@ export function createPanelView(token) {
   /** @type {Ending | undefined} */
   let end;
   const save = async (/** @type {Values} */ values) => {
-    end = await send(token, values);
+    end = await sendAnswers(token, values);
   };
   const form = new Form({ submitLabel: t("meet.send"), fields: renderQuestions, save });
   const heading = { title: t("answer.panel.title"), subtitle: t("answer.panel.about") };

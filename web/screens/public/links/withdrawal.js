@@ -32,18 +32,19 @@ export function createWithdrawalView(token, onward) {
       await post("/campaign/guest-signups/withdraw", { body: { token, series }, token: null });
     });
   /** @param {Campaign["GuestSignup"]} value */
-  function view(value) {
-    const about = `${value.title}, ${formatLongDay(value.starts_at)} ${startTimeOf(value).toLowerCase()}.`;
+  function renderSignup(value) {
+    const description = `${value.title}, ${formatLongDay(value.starts_at)} ${startTimeOf(value).toLowerCase()}.`;
     const isLeft = value.is_withdrawn || value.is_over;
     const all = button(t(isLeft ? "meet.withdraw_later" : "meet.withdraw_series"), () => withdraw(true));
     const others = html`${value.later_dates ? all : nothing}${onward}`;
-    if (isLeft) return messagePage(t(value.is_withdrawn ? "meet.withdrawn" : "meet.activity_over"), about, others);
+    if (isLeft)
+      return messagePage(t(value.is_withdrawn ? "meet.withdrawn" : "meet.activity_over"), description, others);
     const label = t(value.later_dates ? "meet.withdraw_one" : "meet.withdraw");
     const buttons = html`${button(label, () => withdraw(false), { variant: "primary" })}${others}`;
-    return messagePage(t("meet.withdraw_title"), about, buttons);
+    return messagePage(t("meet.withdraw_title"), description, buttons);
   }
   return () =>
     signup.value === null
       ? messagePage(t("meet.bad_link"), t("meet.bad_link_about"), onward)
-      : renderResource(signup, (value) => value && view(value));
+      : renderResource(signup, (value) => value && renderSignup(value));
 }

@@ -27,14 +27,14 @@ const renderCalendarLink = (calendar) => html`<div class="buttons">
 
 /** @param {Message} message */
 function openMessage({ subject, to, sent_at, text, calendar, files }) {
-  const heading = descriptionList([
+  const mailHeaders = descriptionList([
     [t("mailbox.to"), to],
     [t("mailbox.time"), formatInstant(sent_at)],
     [t("mailbox.files"), files.join(", ")],
   ]);
-  const view = () =>
-    html`${heading}<p class="text-panel">${withLinks(text.trim())}</p>${calendar ? renderCalendarLink(calendar) : nothing}`;
-  return openDialog(subject, view, { isWide: true });
+  const renderMessage = () =>
+    html`${mailHeaders}<p class="text-panel">${withLinks(text.trim())}</p>${calendar ? renderCalendarLink(calendar) : nothing}`;
+  return openDialog(subject, renderMessage, { isWide: true });
 }
 
 /** @param {Message} message */

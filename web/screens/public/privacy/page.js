@@ -14,10 +14,10 @@ import { fetchNotice, noticeUrl } from "../../../ui/privacy_notice.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 
 /** @type {(notice: Membership["NoticeResponse"], email: string | null | undefined) => unknown} */
-function view({ version, current_version, published_on, texts }, email) {
+function renderNotice({ version, current_version, published_on, texts }, email) {
   const outdated = html`<p class="ds-alert" data-color="info">${t("privacy.outdated")}
     <a href=${publicPaths.privacy}>${t("privacy.current")}</a></p>`;
-  const about = descriptionList([
+  const details = descriptionList([
     [t("privacy.controller"), organisation.name ?? t("shell.party")],
     [t("privacy.contact"), email ? mailLink(email) : html`<a href=${publicPaths.meet}>${t("privacy.ask_branch")}</a>`],
     [t("privacy.version"), String(version)],
@@ -25,7 +25,7 @@ function view({ version, current_version, published_on, texts }, email) {
   ]);
   // An earlier version lacks a language that the programme has added since.
   const text = texts[language] ?? Object.values(texts)[0] ?? "";
-  return html`${version < current_version ? outdated : nothing}${card({}, about)}${card({}, article(text))}
+  return html`${version < current_version ? outdated : nothing}${card({}, details)}${card({}, article(text))}
     ${version > 1 ? html`<p><a href=${noticeUrl(version - 1)}>${t("privacy.previous")}</a></p>` : nothing}`;
 }
 
@@ -38,6 +38,6 @@ export default function privacyNotice({ query }) {
   return () =>
     page(
       { title: t("privacy.title") },
-      renderResource(notice, (loaded) => view(loaded, contact.value?.email)),
+      renderResource(notice, (loaded) => renderNotice(loaded, contact.value?.email)),
     );
 }

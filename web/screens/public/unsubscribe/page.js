@@ -71,7 +71,7 @@ export default function unsubscribe() {
         t("preferences.bad_link_about"),
         button(t("meet.to_activities"), publicPaths.meet),
       );
-    const view = renderResource(preferences, (value) => value && renderContent(token, value));
-    return page({ title: t("preferences.title"), subtitle: t("preferences.subtitle") }, view);
+    const content = renderResource(preferences, (value) => value && renderContent(token, value));
+    return page({ title: t("preferences.title"), subtitle: t("preferences.subtitle") }, content);
   };
 }

@@ -1,9 +1,13 @@
 /**
- * Signing in with a mailed code. The step that takes the code is reached in three ways:
+ * Signing in with a code that is mailed to a member. The step that takes the code is reached in three ways:
  *
- * - This page has just asked for the code, so it knows the e-mail address, and can ask for a new code.
- * - The person has a code from elsewhere, and types the e-mail address too.
- * - The mail's link fills in the code, and also the e-mail address if this browser asked for it.
+ *     how the person came                      `sentTo`       the form
+ *     this page has just requested the code    the address    has only the code's field, and can request a new code
+ *     "I already have a mailed code"           null           also asks for the e-mail address
+ *     the link in the mail (`fromLink`)        null           has both fields, filled in as far as they are known
+ *
+ * `runStepAction` runs a button's action, and shows the *notice* (a message) that it returns, or its error. Its second
+ * argument can choose the error's text.
  */
 
 import { IS_DEMO } from "../../../api/demo.js";
@@ -12,33 +16,45 @@ import { ServiceUnavailableError, send } from "../../../api/requests.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { leave, renderNotice, updatePage } from "../shell.js";
-import { nextUrl, renderChoices, run, showStep } from "./steps.js";
+import { leaveFor, renderNotice, updatePage } from "../shell.js";
+import { nextUrl, renderChoices, runStepAction, showStep } from "./steps.js";
 
-/** @typedef {() => unknown} View */
+/**
+ * A function that renders a step of the sign-in page.
+ * @typedef {() => unknown} Step
+ */
 
-// Mail programs escape `=`, and take punctuation after a link as a part of it.
+/**
+ * The code in the URL, if the mail's link opened this page: `#code=123456789012`. Some mail programs escape the `=`, or
+ * include the punctuation after the link, so the pattern allows both.
+ */
 export const linkedCode = location.hash.match(/^#code(?:=|%3D)(\d{12})/i)?.[1];
 
-/** The mail's link opens a new tab and has no e-mail address, so the browser remembers the request. */
-const ASKED = "asked_for_code";
+/**
+ * The key in `localStorage` of the latest request for a code. The mail's link opens a new tab and contains only the
+ * code, so that tab reads the e-mail address, and the query string of the original page, from there.
+ */
+const REQUEST_KEY = "asked_for_code";
 const CODE_LIFETIME_MS = 30 * 60 * 1000;
 
 /**
  * The request that was stored when this page loaded. Only `showLinkedCode` needs it.
  * @type {{email: string, search: string, until: number} | null}
  */
-let earlierRequest = JSON.parse(localStorage.getItem(ASKED) ?? "null");
+let earlierRequest = JSON.parse(localStorage.getItem(REQUEST_KEY) ?? "null");
 
 function forgetRequest() {
   earlierRequest = null;
-  localStorage.removeItem(ASKED);
+  localStorage.removeItem(REQUEST_KEY);
 }
 
 if (earlierRequest && earlierRequest.until < Date.now()) forgetRequest();
 
-/** The type `email` would refuse a pasted address, which the service cleans. */
-export const renderAddressField = (value = "") => html`<label for="email">${t("code.email")}</label>
+/**
+ * The field is not `type="email"`, which would refuse a pasted address with invisible characters.
+ * The server removes those.
+ */
+export const renderEmailField = (value = "") => html`<label for="email">${t("code.email")}</label>
   <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
     spellcheck="false" value=${value}>`;
 
@@ -53,130 +69,153 @@ function describeWait(seconds) {
 }
 
 /**
- * Asks for a code, and stores the request for the tab that the link opens.
- * Returns null, or a notice if a limit or an outage stops the request.
+ * Has the server mail a code, and stores the request. Returns null, or a notice if a rate limit or an outage stops it.
  * @param {string} email
  */
-async function askForCode(email) {
+async function requestCode(email) {
   try {
-    // `is_stopped` means that Samtal cannot send mail at present.
-    mail.isStopped = (await send("/access/sign-in/code", { email, language })).is_stopped;
+    const response = await send("/access/sign-in/code", { email, language });
+    // The server cannot send mail at present, and will send the code when it can.
+    mail.isStopped = response.is_stopped;
     const until = Date.now() + CODE_LIFETIME_MS;
-    localStorage.setItem(ASKED, JSON.stringify({ email, search: location.search, until }));
+    localStorage.setItem(REQUEST_KEY, JSON.stringify({ email, search: location.search, until }));
     return null;
   } catch (error) {
-    // `ServiceUnavailableError` covers a rate limit as well as an outage.
     if (!(error instanceof ServiceUnavailableError)) throw error;
-    return { text: error.isRateLimited ? t("code.limit", { when: describeWait(error.seconds) }) : t("code.not_sent") };
+    if (error.isRateLimited) return { text: t("code.limit", { when: describeWait(error.seconds) }) };
+    return { text: t("code.not_sent") };
   }
 }
 
 /**
- * `run` shows the notice that its first function returns, if any. The second function words an error from the service.
- * @type {(email: string, back: View) => Promise<void>}
+ * @param {string} email
+ * @param {Step} previousStep
  */
-export const requestCode = (email, back) =>
-  run(
+export const requestCodeAndShowStep = (email, previousStep) =>
+  runStepAction(
     async () => {
-      const refusal = await askForCode(email);
-      if (refusal) return refusal;
-      return showCodeStep(email, back);
+      const failureNotice = await requestCode(email);
+      if (failureNotice) return failureNotice;
+      return showCodeStep(email, previousStep);
     },
     ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
   );
 
+/** @param {string} email */
+const requestNewCode = (email) =>
+  runStepAction(async () => {
+    const failureNotice = await requestCode(email);
+    document.querySelector("form")?.reset();
+    if (failureNotice) return failureNotice;
+    // If mail is stopped, `renderExplanation` already says so.
+    return mail.isStopped ? undefined : { text: t("code.sent_again"), isSuccess: true };
+  });
+
 /**
- * Fills in the link's code and waits for a tap, since mail scanners open links.
- * @param {View} back
+ * Fills in the link's code, but does not submit it, because mail scanners open links and would use the code up.
+ * @param {Step} previousStep
  */
-export function showLinkedCode(back) {
-  // The query says where the person was heading.
+export function showLinkedCode(previousStep) {
+  // Restore the query string, whose `next` says where the person was heading.
   if (earlierRequest) history.replaceState(null, "", location.pathname + earlierRequest.search + location.hash);
-  showCodeStep(null, back, { email: earlierRequest?.email ?? "", code: linkedCode ?? "" });
+  showCodeStep(null, previousStep, { email: earlierRequest?.email ?? "", code: linkedCode ?? "" });
 }
 
 /**
- * The step is noted in `history.state`, from which `page.js` restores it, since a phone may drop the page while its
- * owner reads mail.
- * @param {string | null} email Where this page had the code sent. If it is null, the form asks for the e-mail address.
- * @param {View} back
- * @param {{email: string, code: string}} [fromLink] What the form's two fields start with, if the mail's link led here.
+ * @param {string | null} sentTo
+ * @param {boolean} isFromLink
  */
-export function showCodeStep(email, back, fromLink) {
-  history.replaceState({ email }, "");
+function renderExplanation(sentTo, isFromLink) {
+  if (isFromLink) return html`<p>${t("code.about_link")}</p>`;
+  if (!sentTo) return html`<p>${t("code.about_earlier")}</p>`;
+  if (mail.isStopped) return html`<p class="notice" role="alert">${t("code.stopped")}</p>`;
+  return html`<p>${t("code.sent", { email: sentTo })}</p>`;
+}
+
+/**
+ * @param {string | null} sentTo The e-mail address to which this page had the code sent.
+ * @param {Step} previousStep
+ * @param {{email: string, code: string}} [fromLink] What the two fields start with, if the mail's link led here.
+ */
+export function showCodeStep(sentTo, previousStep, fromLink) {
+  // A phone may reload the page while its owner reads mail. `page.js` then restores this step from `history.state`.
+  history.replaceState({ email: sentTo }, "");
   const goBack = () => {
     forgetRequest();
     // Forget the step, and remove a link's code from the URL.
     const url = fromLink ? location.pathname + location.search : location.href;
     history.replaceState(null, "", url);
-    showStep(back);
+    showStep(previousStep);
   };
-  const sendAgain = () =>
-    run(async () => {
-      const refusal = await askForCode(email ?? "");
-      document.querySelector("form")?.reset();
-      if (refusal) return refusal;
-      // If mail is stopped, `renderAbout` already says so.
-      return mail.isStopped ? undefined : { text: t("code.sent_again"), isGood: true };
-    });
-  const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
+  /** @param {SubmitEvent & {target: HTMLFormElement}} event */
+  const submit = (event) => {
     event.preventDefault();
-    const typed = new FormData(event.target);
-    verify({ email: email ?? String(typed.get("email")), code: String(typed.get("code")).replace(/\D/g, "") }, goBack);
-  };
-  const renderAbout = () => {
-    if (fromLink) return html`<p>${t("code.about_link")}</p>`;
-    if (!email) return html`<p>${t("code.about_earlier")}</p>`;
-    if (mail.isStopped) return html`<p class="notice" role="alert">${t("code.stopped")}</p>`;
-    return html`<p>${t("code.sent", { email })}</p>`;
+    const values = new FormData(event.target);
+    const email = sentTo ?? String(values.get("email"));
+    const code = String(values.get("code")).replace(/\D/g, "");
+    verifyCode({ email, code }, goBack);
   };
   showStep(
     () => html`<section class="card">
       <h1 tabindex="-1">${t(fromLink ? "code.title_link" : "code.title")}</h1>
-      ${renderAbout()}
+      ${renderExplanation(sentTo, Boolean(fromLink))}
       ${IS_DEMO ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
       ${renderNotice()}
       <form @submit=${submit}>
-        ${email ? nothing : renderAddressField(fromLink?.email)}
+        ${sentTo ? nothing : renderEmailField(fromLink?.email)}
         <label for="code">${t("code.label")}</label>
         <input id="code" name="code" class="code" required inputmode="numeric" autocomplete="one-time-code"
-          value=${fromLink?.code ?? ""} ?autofocus=${Boolean(email)}>
+          value=${fromLink?.code ?? ""} ?autofocus=${Boolean(sentTo)}>
         <button class="primary">${t("start.sign_in")}</button>
       </form>
       <div class="others">
-        ${email ? html`<button class="quiet" @click=${sendAgain}>${t("code.send_again")}</button>` : nothing}
+        ${sentTo ? html`<button class="quiet" @click=${() => requestNewCode(sentTo)}>${t("code.send_again")}</button>` : nothing}
         <button class="quiet" @click=${goBack}>${t("start.back")}</button>
       </div>
     </section>`,
   );
-  // `mail.isStopped` changes when mail stops or works again.
+  // `watchMail` polls the server, and keeps `mail.isStopped` up to date.
   const rerender = () => updatePage({});
-  if (email) watchMail("sign_in", rerender);
+  if (sentTo) watchMail("sign_in", rerender);
 }
 
-/** @type {(body: Access["VerifyRequest"], goBack: () => void) => Promise<void>} */
-const verify = (body, goBack) =>
-  run(
+/**
+ * @param {Access["VerifyRequest"]} body
+ * @param {() => void} goBack
+ * @returns {Promise<void>}
+ */
+const verifyCode = (body, goBack) =>
+  runStepAction(
     async () => {
       /** @type {Access["VerifyResponse"]} */
-      const { is_signed_in, people } = await send("/access/sign-in/code/verify", body);
-      if (is_signed_in) {
-        forgetRequest();
-        // A code opens no role, so the overview would only redirect to the member's own pages.
-        return leave(nextUrl("/me"));
-      }
-      // Several members share the e-mail address, so ask which of them this is, and submit the same code with the answer.
-      const entries = people.map(({ member_id: id, name }) => ({
-        title: name,
-        choose: () => verify({ ...body, member_id: id }, goBack),
-      }));
-      showStep(
-        () => html`<section class="card">
-          <div><h1 tabindex="-1">${t("code.who")}</h1><p class="soft">${t("code.shared")}</p></div>
-          ${renderNotice()}${renderChoices(entries)}
-          <div class="others"><button class="quiet" @click=${goBack}>${t("start.back")}</button></div>
-        </section>`,
-      );
+      const { is_signed_in: isSignedIn, people } = await send("/access/sign-in/code/verify", body);
+      if (!isSignedIn) return showMemberChoice(people, body, goBack);
+      forgetRequest();
+      // A mailed code gives access only to the member's own pages, even for an officer, so go there by default.
+      return leaveFor(nextUrl("/me"));
     },
-    ({ code, errors }) => (code === "invalid" ? t(errors.email ? "code.bad_email" : "code.wrong") : undefined),
+    (error) => {
+      if (error.code !== "invalid") return undefined;
+      return t(error.errors.email ? "code.bad_email" : "code.wrong");
+    },
   );
+
+/**
+ * Asks which of the members who share the e-mail address this is, and submits the code again with the answer.
+ * @param {Access["VerifyResponse"]["people"]} people
+ * @param {Access["VerifyRequest"]} body
+ * @param {() => void} goBack
+ */
+function showMemberChoice(people, body, goBack) {
+  const choices = people.map(({ member_id, name }) => ({
+    title: name,
+    choose: () => verifyCode({ ...body, member_id }, goBack),
+  }));
+  showStep(
+    () => html`<section class="card">
+      <div><h1 tabindex="-1">${t("code.who")}</h1><p class="soft">${t("code.shared")}</p></div>
+      ${renderNotice()}${renderChoices(choices)}
+      <div class="others"><button class="quiet" @click=${goBack}>${t("start.back")}</button></div>
+    </section>`,
+  );
+}

@@ -1,6 +1,6 @@
 /** The first step in the demo: one large button, and the other roles beside it. */
 
-/** @import { Offer } from "./welcome.js" */
+/** @import { WelcomeData } from "./welcome.js" */
 import { chooseRole, demo, describeProgress, describeRole, followDemo } from "../../../demo/roles.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { t as demoText } from "../../../texts/demo/index.js";
@@ -12,25 +12,25 @@ import { renderIntro, renderWelcome } from "./welcome.js";
 
 /**
  * Returns the view, or null for a visitor on another computer, who cannot try roles.
- * @param {Offer} offer
+ * @param {WelcomeData} data
  */
-export async function createDemoWelcomeView(offer) {
+export async function createDemoWelcomeView(data) {
   await followDemo(() => updatePage({ notice: demo.hasFailed ? { text: demoText("failed") } : null }));
-  return demo.roles.length ? () => view(offer) : null;
+  return demo.roles.length ? () => renderDemoWelcome(data) : null;
 }
 
-/** @type {(offer: Offer) => unknown} */
-function view(offer) {
+/** @type {(data: WelcomeData) => unknown} */
+function renderDemoWelcome(data) {
   const [chair, ...others] = demo.roles;
-  const entries = others.map((role) => ({
+  const choices = others.map((role) => ({
     title: role.title,
-    about: describeRole(role),
+    description: describeRole(role),
     choose: () => chooseRole(role),
   }));
-  const back = html`<button class="quiet" @click=${() => showStep(() => view(offer))}>${t("demo.back")}</button>`;
+  const backButton = html`<button class="quiet" @click=${() => showStep(() => renderDemoWelcome(data))}>${t("demo.back")}</button>`;
   const signIn = () => {
     demo.chosen = null;
-    showStep(() => renderWelcome(offer, back));
+    showStep(() => renderWelcome(data, backButton));
   };
   return html`<div class="welcome">
     ${renderIntro(demoText("about_samtal"))}
@@ -43,7 +43,7 @@ function view(offer) {
       <p class="soft">${demoText("invented")}</p>
       ${demo.progress < 1 ? renderProgress() : nothing}
     </div>
-    <section class="card other-roles"><h2>${t("demo.others")}</h2>${renderChoices(entries)}</section>
+    <section class="card other-roles"><h2>${t("demo.others")}</h2>${renderChoices(choices)}</section>
     <div class="others">
       <a href=${publicPaths.meet}>${t("start.curious")}</a>
       <button class="quiet" @click=${signIn}>${t("demo.sign_in")}</button>

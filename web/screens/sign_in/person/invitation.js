@@ -5,20 +5,27 @@ import { ApiError, send } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
 import { responsibilitiesOf, roleTitle } from "../../../texts/roles.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { renderDeadEnd, renderNotice, unitNameAsPlace, updatePage } from "../shell.js";
-import { goOn, isOwnDevice, renderOwnDeviceBox, renderPasskeyButton, renderWayToSite, run } from "./steps.js";
+import { renderNotice, renderUnusableLink, unitNameAsPlace, updatePage } from "../shell.js";
+import {
+  isOwnDevice,
+  leaveForNextUrl,
+  renderLinkToSiteOrigin,
+  renderOwnDeviceBox,
+  renderPasskeyButton,
+  runStepAction,
+} from "./steps.js";
 
 /**
  * Returns what an invitation gives. For one that no longer works, it shows that and returns null.
  * @param {string} token
  * @returns {Promise<Access["InvitationPreview"] | null>}
  */
-async function preview(token) {
+async function fetchPreview(token) {
   try {
     return await send("/access/invitations/preview", { token });
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    updatePage({ view: () => renderDeadEnd(t("invitation.closed"), t("invitation.closed_about")) });
+    updatePage({ view: () => renderUnusableLink(t("invitation.closed"), t("invitation.closed_about")) });
     return null;
   }
 }
@@ -26,7 +33,7 @@ async function preview(token) {
 /** @param {string} token */
 async function accept(token) {
   // The challenge of the first preview may have expired while the person read.
-  const invitation = await preview(token);
+  const invitation = await fetchPreview(token);
   if (!invitation) return;
   try {
     const credential = await createPasskey(invitation.options);
@@ -35,24 +42,24 @@ async function accept(token) {
     if (error instanceof PasskeyError && error.reason === "cancelled") return { text: t("invitation.cancelled") };
     throw error;
   }
-  return goOn();
+  return leaveForNextUrl();
 }
 
 /** @param {string} token */
 export async function showInvitation(token) {
   /** @type {[Access["SignInOptions"], Access["InvitationPreview"] | null]} */
-  const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(token)]);
+  const [{ address: siteOrigin }, invitation] = await Promise.all([send("/access/sign-in"), fetchPreview(token)]);
   if (!invitation) return;
   const [responsibility] = responsibilitiesOf(invitation.role);
   const title = t("invitation.role", { role: roleTitle(invitation.role), unit: unitNameAsPlace(invitation) });
-  const create = () =>
-    html`${renderPasskeyButton(t("invitation.create"), () => run(() => accept(token)))}${renderOwnDeviceBox()}`;
+  const renderCreateButton = () =>
+    html`${renderPasskeyButton(t("invitation.create"), () => runStepAction(() => accept(token)))}${renderOwnDeviceBox()}`;
   updatePage({
     view: () => html`<section class="card">
       <h1>${t("invitation.title", { name: invitation.name })}</h1>
       <p class="role"><strong>${title}</strong><small>${responsibility && t(`task.${responsibility}`)}</small></p>
       <p>${t("invitation.about")}</p>
-      ${renderNotice()}${renderWayToSite(address) ?? create()}
+      ${renderNotice()}${renderLinkToSiteOrigin(siteOrigin) ?? renderCreateButton()}
     </section>`,
   });
 }

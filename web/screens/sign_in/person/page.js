@@ -2,7 +2,7 @@
 
 import { IS_DEMO } from "../../../api/demo.js";
 import { ApiError, isAboutSession, send } from "../../../api/requests.js";
-import { firstAnswer } from "../../../canvass/link.js";
+import { initialLinkFetch } from "../../../canvass/link.js";
 import { readState } from "../../../canvass/storage.js";
 import { publicPaths } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
@@ -11,7 +11,7 @@ import { linkedCode, showCodeStep, showLinkedCode } from "./code.js";
 import { showInvitation } from "./invitation.js";
 import { prefetchHome } from "./prefetch.js";
 import { leaveForProvider, readOutcome } from "./single_sign_on.js";
-import { goOn, isOwnDevice, run } from "./steps.js";
+import { isOwnDevice, leaveForNextUrl, runStepAction } from "./steps.js";
 import { renderWelcome } from "./welcome.js";
 
 // Mail programs escape `=`, and take punctuation after a link as a part of it.
@@ -38,12 +38,16 @@ async function chooseStep() {
   const outcome = readOutcome();
   const query = new URLSearchParams(location.search);
   if (outcome === "single_sign_on" && query.has("confirm")) return reportConfirmation();
-  /** @type {[Access["SignInOptions"], boolean, Awaited<typeof firstAnswer>]} */
-  const [site, hasSession, [, canvass]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
+  /** @type {[Access["SignInOptions"], boolean, Awaited<typeof initialLinkFetch>]} */
+  const [options, hasSession, [, canvass]] = await Promise.all([
+    send("/access/sign-in"),
+    isSignedIn(),
+    initialLinkFetch,
+  ]);
   const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null || Boolean(linkedCode);
-  if (hasSession && (outcome === "single_sign_on" || !wantsSignIn)) return goOn();
-  const demoView = IS_DEMO && (await (await import("./demo.js")).createDemoWelcomeView({ site, canvass }));
-  const view = demoView || (() => renderWelcome({ site, canvass }));
+  if (hasSession && (outcome === "single_sign_on" || !wantsSignIn)) return leaveForNextUrl();
+  const demoView = IS_DEMO && (await (await import("./demo.js")).createDemoWelcomeView({ options, canvass }));
+  const view = demoView || (() => renderWelcome({ options, canvass }));
   prefetchHome();
   if (linkedCode) return showLinkedCode(view);
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
@@ -51,12 +55,12 @@ async function chooseStep() {
     view,
     notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null,
   });
-  if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
+  if (query.has("confirm") && !outcome) runStepAction(() => leaveForProvider(isOwnDevice()));
 }
 
 /** Tells the tab that asked for a confirmation, and closes this one. */
 function reportConfirmation() {
   if (window.BroadcastChannel) new BroadcastChannel("confirmation").postMessage(null);
   window.close();
-  goOn();
+  leaveForNextUrl();
 }

@@ -1,71 +1,88 @@
-/** What the steps of a person's sign-in share. */
+/**
+ * Helpers that the steps on the sign-in page share. A *step* is one view of that page, such as the choice of sign-in
+ * method, or the form for a mailed code. A *notice* is the message that a step shows after an action.
+ */
 
 import { PasskeyError, supportsPasskeys } from "../../../api/passkeys.js";
 import { ApiError, ServiceUnavailableError } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
-import { t as common } from "../../../texts/common/index.js";
+import { t as commonText } from "../../../texts/common/index.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { act, leave, updatePage } from "../shell.js";
+import { leaveFor, runAction, updatePage } from "../shell.js";
 
 /** @import { Notice } from "../shell.js" */
 
-/** Where the person was heading, if that is on this site, or else `home`. */
-export function nextUrl(home = "/") {
-  const next = new URLSearchParams(location.search).get("next");
-  // The link that confirms a new e-mail address may have led here, since it needs a session.
-  const fragment = location.hash.startsWith("#address_code") ? location.hash : "";
-  // After the origin, a path cannot name another site, whatever it contains.
-  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next + fragment : home);
-}
-
-export const goOn = () => leave(nextUrl());
+/** Matches "/members", but not "//other.example" or "/\other.example", which browsers read as other sites. */
+const LOCAL_PATH = /^\/(?![/\\])/;
 
 /**
- * As `act`. `explain` can give a refusal a sentence that fits the step better than its code's own text.
- * @param {() => Promise<Notice | void>} action
- * @param {(error: ApiError) => string | undefined} [explain]
+ * Returns the URL to open after signing in: the path in `?next=`, where the person was heading, or else `defaultPath`.
+ * The result begins with this site's origin and a slash, so that `?next=` can never lead to another site.
  */
-export const run = (action, explain) =>
-  act(action, (error) => {
-    if (error instanceof ApiError)
-      return explain?.(error) ?? (error.code === "invalid" ? t("problem.refused") : common(`refusal.${error.code}`));
+export function nextUrl(defaultPath = "/") {
+  const next = new URLSearchParams(location.search).get("next");
+  if (!next || !LOCAL_PATH.test(next)) return location.origin + defaultPath;
+  // The mailed link that confirms a new e-mail address needs a session, so it may have led here. Pass its code on.
+  const fragment = location.hash.startsWith("#address_code") ? location.hash : "";
+  return location.origin + next + fragment;
+}
+
+export const leaveForNextUrl = () => leaveFor(nextUrl());
+
+/**
+ * Runs a button's action while the page is marked as busy, and then shows the notice that it returns, or its error.
+ * @param {() => Promise<Notice | void>} action
+ * @param {(error: ApiError) => string | undefined} [describeApiError] Can replace the standard text for an error.
+ */
+export const runStepAction = (action, describeApiError) =>
+  runAction(action, (error) => {
+    if (error instanceof ApiError) return describeApiError?.(error) ?? standardText(error);
     if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
-    return t(
-      error instanceof ServiceUnavailableError && error.isRateLimited ? "problem.too_often" : "problem.no_answer",
-    );
+    const isRateLimited = error instanceof ServiceUnavailableError && error.isRateLimited;
+    return t(isRateLimited ? "problem.too_often" : "problem.no_answer");
   });
+
+/** @param {ApiError} error */
+const standardText = ({ code }) => (code === "invalid" ? t("problem.refused") : commonText(`refusal.${code}`));
 
 /**
  * Shows another step, and moves the focus to it.
- * @param {() => unknown} view
+ * @param {() => unknown} renderStep
  */
-export function showStep(view) {
-  updatePage({ view, notice: null });
-  /** @type {HTMLElement | null} */ (document.querySelector("[autofocus]") ?? document.querySelector("h1"))?.focus();
+export function showStep(renderStep) {
+  updatePage({ view: renderStep, notice: null });
+  /** @type {HTMLElement | null} */
+  const focusTarget = document.querySelector("[autofocus]") ?? document.querySelector("h1");
+  focusTarget?.focus();
 }
 
 /**
- * Returns the listener of a form with one field.
- * @param {(value: string) => unknown} use
+ * Returns the submit listener for a form with one field.
+ * @param {(value: string) => unknown} onValue
+ * @returns {(event: SubmitEvent & {target: HTMLFormElement}) => void}
  */
-export const onSubmit = (use) => (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
+export const createSubmitListener = (onValue) => (event) => {
   event.preventDefault();
-  use(event.target.querySelector("input")?.value.trim() ?? "");
+  onValue(event.target.querySelector("input")?.value.trim() ?? "");
 };
 
-/** @type {(entries: {title: string, about?: string, choose: () => unknown}[]) => unknown} */
-export const renderChoices = (entries) => html`<ul class="roles">
-  ${entries.map(
-    ({ title, about, choose }) =>
-      html`<li><button @click=${choose}><strong>${title}</strong><small>${about}</small></button></li>`,
+/**
+ * Renders a list of large buttons, such as the demo's roles, or the members who share an e-mail address.
+ * @param {{title: string, description?: string, choose: () => unknown}[]} choices
+ */
+export const renderChoices = (choices) => html`<ul class="roles">
+  ${choices.map(
+    ({ title, description, choose }) =>
+      html`<li><button @click=${choose}><strong>${title}</strong><small>${description}</small></button></li>`,
   )}
 </ul>`;
 
+/** Whether "This is my own device" is ticked. On any other device, an officer is signed out after 30 idle minutes. */
 export const isOwnDevice = () => localStorage.getItem("own_device") === "true";
 
 export function renderOwnDeviceBox() {
-  const store = (/** @type {Event & {target: HTMLInputElement}} */ event) =>
-    localStorage.setItem("own_device", String(event.target.checked));
+  /** @param {Event & {target: HTMLInputElement}} event */
+  const store = (event) => localStorage.setItem("own_device", String(event.target.checked));
   return html`<label class="tick">
     <input type="checkbox" .checked=${isOwnDevice()} @change=${store}>
     <span>${t("device.own")}<small>${t("device.about")}</small></span>
@@ -73,21 +90,25 @@ export function renderOwnDeviceBox() {
 }
 
 /**
- * A passkey works only at the site's own address. Returns the way there, or null if this is it.
- * @param {string} url
+ * A server may be reachable under several names, such as its IP address, but passkeys work only at its configured
+ * origin. Renders a link to the sign-in page at that origin, or returns null if the browser is already there.
+ * @param {string} siteOrigin Such as "https://samtal.example.org".
+ * @param {string} className
  */
-export function renderWayToSite(url, look = "primary") {
-  if (location.origin === url) return null;
-  const { host } = new URL(url);
+export function renderLinkToSiteOrigin(siteOrigin, className = "primary") {
+  if (location.origin === siteOrigin) return null;
+  const { host } = new URL(siteOrigin);
   return html`<p>${t("site.elsewhere", { host })}</p>
-    <a class=${look} href="${url}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
+    <a class=${className} href="${siteOrigin}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
 }
 
 /**
- * The button, or the reason why this browser has none.
- * @type {(label: string, use: () => unknown, look?: string) => unknown}
+ * Renders a button that uses a passkey, or a message if this browser does not support passkeys.
+ * @param {string} label
+ * @param {() => unknown} onClick
+ * @param {string} className
  */
-export const renderPasskeyButton = (label, use, look = "primary") =>
-  supportsPasskeys()
-    ? html`<button class=${look} @click=${use}>${label}</button>`
-    : html`<p class="notice">${t("passkey.unsupported")}</p>`;
+export function renderPasskeyButton(label, onClick, className = "primary") {
+  if (!supportsPasskeys()) return html`<p class="notice">${t("passkey.unsupported")}</p>`;
+  return html`<button class=${className} @click=${onClick}>${label}</button>`;
+}

@@ -1,11 +1,22 @@
 /**
- * The fields of the dialog that plans or changes an activity. A choice that decides which other fields there are, such as
- * the kind or the mode, is written to the shared `draft` at once. `hasRule` tests what the programme says about a kind.
+ * The fields of the dialog in which an officer plans or changes an activity.
+ *
+ * The `draft` holds the form's initial values. A choice that decides which other fields there are is written to it at once.
+ * For example, choosing the mode "remote" replaces the field for a place with one for a link.
+ *
+ * Every activity has a kind, such as a seminar, which is identified by its `word`. The programme, which is the party's
+ * configuration, can give a kind rules, and `hasRule` tests for them:
+ *
+ *     conference    the party's conference, which only the top unit (`programme.root`) can plan
+ *     board_only    a board meeting, which only that unit's board can plan and attend
+ *
+ * The server rejects a text that contains contact details or an identity number. "activities.impersonal" says so.
  */
 
+/** @import { Content } from "../../types.js" */
 /** @import { Fields } from "../../ui/fields.js" */
 /** @import { Draft } from "./activity_form.js" */
-/** @import { Times } from "./times.js" */
+/** @import { TimeFields } from "./times.js" */
 import { actsOnBoard } from "../../api/session.js";
 import { compareTexts } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -18,70 +29,90 @@ import { t } from "./texts/index.js";
 
 const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
 const INTERVALS = /** @type {const} */ (["week", "two_weeks", "month"]);
+const NO_TEMPLATE = { value: "", label: "–" };
 
 /**
  * @param {Draft} draft
  * @param {Partial<Draft>} changes
  */
-function update(draft, changes) {
+function updateDraft(draft, changes) {
   Object.assign(draft, changes);
   rerender();
 }
 
 /**
  * @param {string} kind
- * @param {string} unit
+ * @param {string} unitCode
  */
-function mayPlan(kind, unit) {
-  if (hasRule(kind, "conference")) return unit === programme.root;
-  return !hasRule(kind, "board_only") || actsOnBoard(unit);
+function mayPlan(kind, unitCode) {
+  if (hasRule(kind, "conference")) return unitCode === programme.root;
+  if (hasRule(kind, "board_only")) return actsOnBoard(unitCode);
+  return true;
 }
 
 /**
  * @param {Fields} fields
  * @param {Draft} draft
- * @param {string} unit
+ * @param {string} unitCode
  */
-export const renderKindField = (fields, draft, unit) =>
-  renderResource(kinds, (all) => {
-    const choices = all
-      .filter(({ word }) => draft.kind === word || mayPlan(word, unit))
+export const renderKindField = (fields, draft, unitCode) =>
+  renderResource(kinds, (allKinds) => {
+    const choices = allKinds
+      .filter(({ word }) => draft.kind === word || mayPlan(word, unitCode))
       .map(({ word, label }) => ({ value: word, label }))
       .sort((a, b) => compareTexts(a.label, b.label));
-    const options = { value: draft.kind, errorMessage: t("activities.invalid_kind"), apiNames: ["unit"] };
     return fields.select("kind", t("activities.kind"), choices, {
-      ...options,
-      onChange: (kind) => update(draft, { kind }),
+      value: draft.kind,
+      errorMessage: t("activities.invalid_kind"),
+      // For a conference in the wrong unit, the API blames `unit`. The form has no such field, so show the error here.
+      apiNames: ["unit"],
+      onChange: (kind) => updateDraft(draft, { kind }),
     });
   });
 
 /**
- * `kind` and `repeat` are the fields that only a new activity has.
+ * Renders the fields that both a new and a saved activity have.
+ *
  * @param {Fields} fields
  * @param {Draft} draft
- * @param {Times} times
- * @param {{kind?: unknown, repeat?: unknown}} more
+ * @param {TimeFields} times
+ * @param {{kindField?: Content, repeatFields?: Content}} onlyWhenNew Rendered fields, to be placed among the others.
  */
-export function renderActivityFields(fields, draft, times, { kind, repeat } = {}) {
-  // The service refuses a text that seems to contain personal details.
-  const impersonal = { maxLength: 200, errorMessage: t("activities.impersonal") };
-  const title = {
-    ...impersonal,
+export function renderActivityFields(fields, draft, times, { kindField, repeatFields } = {}) {
+  const titleField = fields.input("title", t("activities.what"), {
     value: draft.title,
-    onChange: (/** @type {string} */ title) => update(draft, { title }),
-  };
-  // A kind may have a standard description, and the officer's own is then optional.
-  const about = aboutKind(draft.kind);
-  const hint = about ? t("activities.description_hint", { about }) : undefined;
-  const description = { ...impersonal, maxLength: 5000, isOptional: Boolean(about), hint, value: draft.description };
-  const capacity = { type: "number", min: 1, max: 100_000, isOptional: true, value: draft.capacity };
-  // A field that has been typed in ignores a new `value`, so `keyed` replaces these two when a template is chosen.
+    maxLength: 200,
+    errorMessage: t("activities.impersonal"),
+    onChange: (title) => updateDraft(draft, { title }),
+  });
+  // Choosing a template changes the draft's title and kind, but a field that the officer has edited ignores a new
+  // `value`. `keyed` therefore creates both fields anew whenever the template changes.
+  const titleAndKind = keyed(draft.template_id, html`${titleField}${kindField}`);
+  const capacityOptions = { type: "number", min: 1, max: 100_000, isOptional: true, value: draft.capacity };
   return html`
-    ${keyed(draft.template_id, html`${fields.input("title", t("activities.what"), title)}${kind}`)}
-    ${times.render(fields)} ${repeat} ${renderPlaceFields(fields, draft)}
-    ${fields.input("capacity", t("activities.seats"), capacity)}
-    ${fields.textarea("description", t("activities.description"), { ...description, rows: 2 })}
+    ${titleAndKind}
+    ${times.render(fields)} ${repeatFields} ${renderPlaceFields(fields, draft)}
+    ${fields.input("capacity", t("activities.seats"), capacityOptions)}
+    ${renderDescriptionField(fields, draft)}
     ${renderAudienceFields(fields, draft)}`;
+}
+
+/**
+ * If the kind has a standard description, the officer need not write one.
+ *
+ * @param {Fields} fields
+ * @param {Draft} draft
+ */
+function renderDescriptionField(fields, draft) {
+  const standardDescription = aboutKind(draft.kind);
+  return fields.textarea("description", t("activities.description"), {
+    value: draft.description,
+    isOptional: Boolean(standardDescription),
+    hint: standardDescription ? t("activities.description_hint", { about: standardDescription }) : undefined,
+    maxLength: 5000,
+    rows: 2,
+    errorMessage: t("activities.impersonal"),
+  });
 }
 
 /**
@@ -89,69 +120,90 @@ export function renderActivityFields(fields, draft, times, { kind, repeat } = {}
  * @param {Draft} draft
  */
 function renderPlaceFields(fields, draft) {
+  /** @param {string} value */
+  function chooseMode(value) {
+    const mode = MODES.find((knownMode) => knownMode === value) ?? "physical";
+    updateDraft(draft, { mode });
+  }
   const modes = MODES.map((value) => ({ value, label: t(`activities.mode.${value}`) }));
-  const onChange = (/** @type {string} */ value) =>
-    update(draft, { mode: MODES.find((m) => m === value) ?? "physical" });
-  // An activity that was planned through the API may have no place.
-  const isOptional = Boolean(draft.id) && draft.mode === "physical" && !draft.place;
-  const place = { value: draft.place, isOptional, maxLength: 200, errorMessage: t("activities.impersonal") };
-  const link = { value: draft.link, maxLength: 500, errorMessage: t("activities.invalid_link") };
+  // The API does not require a place, so a saved activity may lack one. The officer can then still change the rest.
+  const isSaved = Boolean(draft.id);
+  const isOptional = isSaved && draft.mode === "physical" && !draft.place;
+  const placeOptions = { value: draft.place, isOptional, maxLength: 200, errorMessage: t("activities.impersonal") };
+  const linkOptions = { value: draft.link, maxLength: 500, errorMessage: t("activities.invalid_link") };
   return html`
     <div class="columns">
-      ${fields.select("mode", t("activities.mode"), modes, { value: draft.mode, onChange })}
-      ${draft.mode === "remote" ? nothing : fields.input("place", t("activities.place"), place)}
+      ${fields.select("mode", t("activities.mode"), modes, { value: draft.mode, onChange: chooseMode })}
+      ${draft.mode === "remote" ? nothing : fields.input("place", t("activities.place"), placeOptions)}
     </div>
-    ${draft.mode === "physical" ? nothing : fields.input("link", t("activities.link"), link)}`;
+    ${draft.mode === "physical" ? nothing : fields.input("link", t("activities.link"), linkOptions)}`;
 }
 
 /**
+ * Asks whether the activity is `open` to the public, and if not, why. Some kinds leave no choice.
+ *
  * @param {Fields} fields
  * @param {Draft} draft
  */
 function renderAudienceFields(fields, draft) {
-  if (hasRule(draft.kind, "board_only") || draft.board_only)
-    return html`<p class="soft">${t("activities.for_board")}</p>`;
+  // A saved board meeting has its own `board_only` flag, which stays even if the programme changes the kind's rules.
+  const isBoardMeeting = hasRule(draft.kind, "board_only") || draft.board_only;
+  if (isBoardMeeting) return html`<p class="soft">${t("activities.for_board")}</p>`;
   if (isForMembers(draft.kind)) return html`<p class="soft">${t("activities.for_members")}</p>`;
-  const reason = { value: draft.closed_reason, maxLength: 200, errorMessage: t("activities.impersonal") };
+  const openField = fields.checkbox("open", t("activities.open"), {
+    value: draft.open,
+    onChange: (open) => updateDraft(draft, { open }),
+  });
+  const reasonOptions = { value: draft.closed_reason, maxLength: 200, errorMessage: t("activities.impersonal") };
   return html`
-    ${fields.checkbox("open", t("activities.open"), { value: draft.open, onChange: (open) => update(draft, { open }) })}
-    ${draft.open ? nothing : fields.input("closed_reason", t("activities.why_closed"), reason)}`;
+    ${openField}
+    ${draft.open ? nothing : fields.input("closed_reason", t("activities.why_closed"), reasonOptions)}`;
 }
 
 /**
+ * Offers the templates, which are reusable descriptions of activities. Choosing one fills in the title and the kind.
+ *
  * @param {Fields} fields
  * @param {Draft} draft
  * @param {Campaign["TemplateListed"][]} templates
  */
-export function templateField(fields, draft, templates) {
+export function renderTemplateField(fields, draft, templates) {
   if (!templates.length) return nothing;
-  const choices = templates.map(({ id, title }) => ({ value: id, label: title }));
-  choices.sort((a, b) => compareTexts(a.label, b.label));
-  const onChange = (/** @type {string} */ id) => {
+
+  /** @param {string} id Empty for no template. */
+  function chooseTemplate(id) {
     const template = templates.find((candidate) => candidate.id === id);
     // A template's title replaces an empty title, or another template's, but never one that the officer has typed.
-    const isUntouched = !draft.title || templates.some(({ title }) => title === draft.title);
-    if (template && isUntouched) draft.title = template.title;
-    update(draft, { template_id: id || null, kind: template?.kind ?? draft.kind });
-  };
-  const options = { isOptional: true, value: draft.template_id, onChange };
-  return fields.select("template_id", t("activities.template"), [{ value: "", label: "–" }, ...choices], options);
+    const mayReplaceTitle = !draft.title || templates.some(({ title }) => title === draft.title);
+    if (template && mayReplaceTitle) draft.title = template.title;
+    updateDraft(draft, { template_id: id || null, kind: template?.kind ?? draft.kind });
+  }
+
+  const choices = templates.map(({ id, title }) => ({ value: id, label: title }));
+  choices.sort((a, b) => compareTexts(a.label, b.label));
+  const options = { isOptional: true, value: draft.template_id, onChange: chooseTemplate };
+  return fields.select("template_id", t("activities.template"), [NO_TEMPLATE, ...choices], options);
 }
 
 /**
+ * Asks whether the activity repeats (`every`), and if so, how many dates it has (`count`).
+ *
  * @param {Fields} fields
  * @param {Draft} draft
  */
 export function renderRepeatFields(fields, draft) {
+  /** @param {string} value Empty if the activity does not repeat. */
+  function chooseInterval(value) {
+    const every = INTERVALS.find((interval) => interval === value);
+    updateDraft(draft, { every });
+  }
   const choices = [
     { value: "", label: t("activities.once") },
     ...INTERVALS.map((value) => ({ value, label: t(`activities.every.${value}`) })),
   ];
-  const onChange = (/** @type {string} */ value) =>
-    update(draft, { every: INTERVALS.find((interval) => interval === value) });
-  const count = { type: "number", min: 2, max: 53, value: 10 };
+  const countOptions = { type: "number", min: 2, max: 53, value: 10 };
   return html`<div class="columns">
-    ${fields.select("every", t("activities.repeat"), choices, { isOptional: true, onChange })}
-    ${draft.every ? fields.input("count", t("activities.how_many"), count) : nothing}
+    ${fields.select("every", t("activities.repeat"), choices, { isOptional: true, onChange: chooseInterval })}
+    ${draft.every ? fields.input("count", t("activities.how_many"), countOptions) : nothing}
   </div>`;
 }

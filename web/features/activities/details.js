@@ -38,7 +38,7 @@ export const FIRST_KIND = Object.keys(programme.activity_kinds)[0] ?? "";
 export const isForMembers = (kind) => hasRule(kind, "decides", "board_only", "members_only");
 
 /** @param {string | null} word */
-export const reasonOf = (word) => REASONS.find((reason) => reason === word) ?? "other";
+export const knownReasonOrOther = (word) => REASONS.find((reason) => reason === word) ?? "other";
 
 /**
  * A kind that the programme has dropped is shown by its key.
@@ -53,7 +53,7 @@ export const kindOf = ({ kind }) =>
 export const venueOf = (activity) => (activity.mode === "remote" ? t("activities.mode.remote") : activity.place);
 
 /** @param {Activity} activity */
-export const cancelReasonOf = (activity) => t(`activities.reason.${reasonOf(activity.cancel_reason)}`);
+export const cancelReasonOf = (activity) => t(`activities.reason.${knownReasonOrOther(activity.cancel_reason)}`);
 
 /** @param {{grade: number | null}} activity */
 export const gradeOf = ({ grade }) =>

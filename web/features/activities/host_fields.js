@@ -118,7 +118,7 @@ function findRepresentative(unit) {
  * @param {Draft} draft
  * @param {string} unit
  */
-export function createHostFields(draft, unit) {
+export function createLeaderAndPartnerFields(draft, unit) {
   const { id, leader_id } = draft;
   // The draft has only the leader's id. The name is loaded for a saved activity, and comes with any new choice.
   const savedLeader = createStaticResource(async () =>
@@ -156,7 +156,7 @@ export function createHostFields(draft, unit) {
   }
 
   return (/** @type {Fields} */ fields) => {
-    // The programme reserves some kinds of activity for the board, and an officer can reserve any other activity.
+    // A saved board meeting has its own `board_only` flag, which stays even if the programme changes the kind's rules.
     const isForBoard = hasRule(draft.kind, "board_only") || draft.board_only;
     return isForBoard ? nothing : [renderLeaderField(fields), renderPartnerFields(fields, draft)];
   };
@@ -168,12 +168,12 @@ export function createHostFields(draft, unit) {
  */
 function renderPartnerFields(fields, draft) {
   const choices = Object.entries(programme.partners).map(([value, name]) => ({ value, label: translate(name) }));
-  const others = { isOptional: true, maxLength: 500, hint: t("leaders.other_partners_hint") };
+  const othersOptions = { isOptional: true, maxLength: 500, hint: t("leaders.other_partners_hint") };
   const hasError = fields.errors.has("other_partners");
   return html`<details class="folded" ?open=${Boolean(partnersOf(draft)) || hasError}><summary>${t("leaders.partners")}</summary>
     <div class="stack">
       ${choices.length ? fields.choices("partners", t("leaders.usual_partners"), choices, { values: draft.partners ?? [], isOptional: true }) : nothing}
-      ${fields.input("other_partners", t("leaders.other_partners"), { ...others, value: draft.other_partners?.join("; "), errorMessage: t("leaders.invalid_partners") })}
+      ${fields.input("other_partners", t("leaders.other_partners"), { ...othersOptions, value: draft.other_partners?.join("; "), errorMessage: t("leaders.invalid_partners") })}
     </div></details>`;
 }
 
@@ -181,7 +181,7 @@ function renderPartnerFields(fields, draft) {
  * Returns the fields' values for the request that saves the activity.
  * @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}}
  */
-export function hostsOf(draft, values) {
+export function readLeaderAndPartners(draft, values) {
   const others = values.text("other_partners").split(";");
   return {
     leader_id: hasRule(draft.kind, "board_only") ? null : (draft.leader_id ?? null),

@@ -47,7 +47,7 @@ export const partnersOf = ({ partners = [], other_partners = [] }) =>
  * A line about the leader and one about the partners, if there are any.
  * @param {Parameters<typeof partnersOf>[0] & {leader?: Leader | undefined}} activity
  */
-export const hostLines = (activity) => [
+export const leaderAndPartnerLines = (activity) => [
   ...(activity.leader ? [t("activities.led_by", { name: leaderName(activity.leader) })] : []),
   ...(partnersOf(activity) ? [t("activities.together_with", { names: partnersOf(activity) })] : []),
 ];

@@ -6,11 +6,11 @@ import { html } from "../../ui/html.js";
 import { t } from "./texts/index.js";
 
 /** Material may end with translations, each after a line such as `[en]`. */
-export const TRANSLATION = /^\[([a-z]{2,3})\]$/m;
+export const TRANSLATION_MARKER = /^\[([a-z]{2,3})\]$/m;
 
 /** @param {string} material */
 export function inReadersLanguage(material) {
-  const [original = "", ...translations] = material.split(TRANSLATION);
+  const [original = "", ...translations] = material.split(TRANSLATION_MARKER);
   return (translations.find((_, index) => translations[index - 1] === language) ?? original).trim();
 }
 

@@ -1,6 +1,6 @@
 /** The dates of a series. */
 
-/** @import { Fields } from "../../ui/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Activity } from "./activity_form.js" */
 import { getAll } from "../../api/client.js";
 import { capitalise, formatDate } from "../../texts/formats.js";
@@ -27,12 +27,12 @@ export const fetchLaterDates = async (activity) =>
   );
 
 /**
- * Asks whether a change is for one date, or also for the later ones. The field `reach` is then `series`.
+ * Asks whether a change is for one date, or also for the later ones. `includesLaterDates` reads the answer.
  * @param {Fields} fields
  * @param {Activity} activity
  * @param {string} [hint]
  */
-export function reachField(fields, activity, hint) {
+export function renderWhichDatesField(fields, activity, hint) {
   if (!activity.series_id) return nothing;
   const choices = [
     { value: "one", label: t("activities.only_this") },
@@ -40,6 +40,9 @@ export function reachField(fields, activity, hint) {
   ];
   return fields.choices("reach", t("activities.which_dates"), choices, { value: "one" });
 }
+
+/** @param {Values} values */
+export const includesLaterDates = (values) => values.text("reach") === "series";
 
 /**
  * @param {Activity} activity

@@ -17,7 +17,7 @@ import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { cancelSession } from "./cancellation.js";
 import { COURSE_PURPOSES, withNames } from "./names.js";
-import { explainEnrolment } from "./offers.js";
+import { formatEnrolmentError } from "./offers.js";
 import { whenOf } from "./words.js";
 
 /**
@@ -26,6 +26,7 @@ import { whenOf } from "./words.js";
  * @typedef {Training["ListedEnrolment"] & {name: string | undefined, guestName?: string | undefined}} Participant
  */
 
+/** The server logs this as the reason for reading the names. */
 const purpose = COURSE_PURPOSES.participants;
 const MAX_BATCH = 1000;
 
@@ -41,7 +42,7 @@ export async function fetchSessionParticipants(session_id) {
   const current = all.filter(({ state }) => state !== "withdrawn");
   const rows = await withNames(current, purpose);
   const unnamed = rows.filter(({ name }) => name === undefined);
-  // With the session's id, membership also names members of other units who have a seat in it.
+  // With the session's id, the membership service also names members of other units who have a seat in it.
   const guests = await withNames(unnamed, purpose, session_id);
   const guestNames = new Map(guests.map(({ number, name }) => [number, name]));
   return rows.map((row) => ({ ...row, guestName: guestNames.get(row.number) }));
@@ -66,7 +67,7 @@ export const voidCompletion = (completion_id) =>
 export const lastDayOf = ({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) : (starts_on ?? today()));
 
 /** @type {(session: Session, participants: {member_id: string | null}[]) => Promise<MutationResult>} */
-export async function complete(session, participants) {
+export async function recordCompletions(session, participants) {
   const lastDay = lastDayOf(session);
   const hasEnded = lastDay < today();
   const completed_on = hasEnded ? lastDay : today();
@@ -79,14 +80,14 @@ export async function complete(session, participants) {
   const { results } = await post("/training/completions/batch", { body: { items } });
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
   const refused = items.length - saved.length;
-  const done = [
+  const sentences = [
     t("courses.completed", { count: saved.length }),
     refused && t("courses.not_completed", { count: refused }),
   ];
   const undo = async () => {
     for (const { id } of saved) await voidCompletion(id);
   };
-  return { successMessage: done.filter(Boolean).join(" "), undo };
+  return { successMessage: sentences.filter(Boolean).join(" "), undo };
 }
 
 /** @type {(session_id: string, nobody_completed: boolean) => Promise<unknown>} */
@@ -142,7 +143,7 @@ function completionForm(session, participants, close) {
       ${fields.choices("members", t("courses.who_completed"), choices, { values: checked })}
       <div class="buttons">${button(t("courses.somebody_else"), addSomebodyElse, { variant: "tertiary", icon: "plus" })}</div>`,
     secondary: renderOtherOutcomeButtons(session, close),
-    formatError: explainEnrolment,
+    formatError: formatEnrolmentError,
     save: async (values) => {
       const chosen = values.all("members");
       if (!chosen.length) throw new ValidationError({ members: t("courses.tick_somebody") });
@@ -152,7 +153,7 @@ function completionForm(session, participants, close) {
       const path = { session_id: session.id };
       if (member_ids.length) await post("/training/sessions/{session_id}/enrolments", { path, body: { member_ids } });
       const members = chosen.map((member_id) => ({ member_id }));
-      return complete(session, members);
+      return recordCompletions(session, members);
     },
   });
 }

@@ -1,4 +1,13 @@
-/** The three ways to offer chosen members a session: an invitation, a conversation and a seat. */
+/**
+ * The buttons and the dialog with which an officer offers a course session to the selected members.
+ *
+ * The party must offer certain members a kind of training, such as member education for those who are new. There are
+ * three ways to do so, and the server counts each as an offer:
+ *
+ *     invite    mails the members an invitation
+ *     talked    records that the officer has already told them about the session
+ *     enrol     gives them seats, or places on the waiting list
+ */
 
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { MutationResult } from "../../ui/mutation.js" */
@@ -17,81 +26,106 @@ import { MessageFields } from "../mail/message_fields.js";
 import { renderNoSession } from "./no_session.js";
 import { sessionChoice } from "./words.js";
 
+/** @typedef {"invite" | "talked" | "enrol"} Way */
 /**
- * @typedef {object} Offer
+ * @typedef {object} Selection The members who are to get an offer.
  * @property {string} unit
  * @property {string} kind The kind of training.
- * @property {"owed" | "late" | "due_this_year" | "offered"} stage
  * @property {string[]} chosen The members' ids.
- * @property {() => Promise<Upcoming[]>} sessions The first one is chosen at first.
+ * @property {() => Promise<Upcoming[]>} sessions Fetches the sessions to choose from. The first is preselected.
+ * @property {(way: Way) => void} [onDone] Called when the offer has been saved.
+ */
+/**
+ * @typedef {object} MemberList The list in which the members are selected.
+ * @property {"owed" | "late" | "due_this_year" | "offered"} stage Which list it is. The members in "offered" have had
+ *   an offer but have not taken the course, and those in the other lists still wait for an offer.
  * @property {() => void} chooseAll
- * @property {(way: "invite" | "talked" | "enrol") => void} onDone
  */
 
-/** @param {Offer} offer */
-export function renderOfferButtons(offer) {
-  const count = offer.chosen.length;
+/** @param {Selection & MemberList} selection */
+export function renderOfferButtons(selection) {
+  const count = selection.chosen.length;
+  // Recording a conversation only serves to count an offer, which is pointless if the members have had one.
+  const needsOffer = selection.stage !== "offered";
   const buttons = html`<b>${t("courses.chosen", { count })}</b>
-    ${button(t("courses.way.invite"), () => openOffer("invite", offer), { variant: "primary", icon: "mail" })}
-    ${offer.stage !== "offered" ? button(t("courses.way.talked"), () => openOffer("talked", offer)) : nothing}
-    ${button(t("courses.way.enrol"), () => openOffer("enrol", offer))}`;
+    ${button(t("courses.way.invite"), () => openOffer("invite", selection), { variant: "primary", icon: "mail" })}
+    ${needsOffer ? button(t("courses.way.talked"), () => openOffer("talked", selection)) : nothing}
+    ${button(t("courses.way.enrol"), () => openOffer("enrol", selection))}`;
   const hint = html`<p class="soft">${t("courses.choose_members")}</p>
-    ${button(t("courses.choose_all"), offer.chooseAll)}`;
+    ${button(t("courses.choose_all"), selection.chooseAll)}`;
   return html`<div class="toolbar list-actions ${count ? "chosen" : ""}">${count ? buttons : hint}</div>`;
 }
 
 /**
- * @param {"invite" | "talked" | "enrol"} way
- * @param {Pick<Offer, "unit" | "kind" | "chosen" | "sessions"> & Partial<Offer>} offer
+ * Opens the dialog in which the officer picks the session, and makes the offer.
+ *
+ * @param {Way} way
+ * @param {Selection} selection
  */
-export function openOffer(way, { unit, kind, chosen, sessions: read, onDone }) {
-  const sessions = createStaticResource(read);
+export function openOffer(way, { unit, kind, chosen: memberIds, sessions: fetchSessions, onDone }) {
+  const sessions = createStaticResource(fetchSessions);
   // The ids are made once, so that a second attempt saves nothing twice.
-  const id = newId();
-  const offers = chosen.map((member_id) => ({ id: newId(), member_id }));
+  const invitationId = newId();
+  const conversations = memberIds.map((member_id) => ({ id: newId(), member_id }));
   const message = new MessageFields(unit);
-  /** @type {Record<typeof way, (session_id: string) => Promise<MutationResult>>} */
-  const ways = {
-    invite: async (about_id) => {
-      await message.invite({ id, unit, kind: "course", about_id, member_ids: chosen });
-      return { successMessage: message.describeSending(t("courses.invited")) };
-    },
-    talked: (session_id) => recordOffers(offers.map((offer) => ({ ...offer, session_id, offered_on: today() }))),
-    enrol: (session_id) => enrolMembers(session_id, chosen),
-  };
+
+  /**
+   * @param {string} session_id
+   * @returns {Promise<MutationResult>}
+   */
+  async function makeOffer(session_id) {
+    if (way === "enrol") return enrolMembers(session_id, memberIds);
+    if (way === "talked") return recordConversations(session_id, conversations);
+    await message.invite({ id: invitationId, unit, kind: "course", about_id: session_id, member_ids: memberIds });
+    return { successMessage: message.describeSending(t("courses.invited")) };
+  }
+
   const form = new Form({
-    submitLabel: t(`courses.submit.${way}`, { count: chosen.length }),
+    submitLabel: t(`courses.submit.${way}`, { count: memberIds.length }),
     fields: (fields) => html`
       ${fields.select("session_id", t("courses.session"), sessions.value?.map(sessionChoice) ?? [])}
       ${way === "invite" ? message.render(fields) : nothing}
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
-    save: async (values) => {
-      const outcome = await ways[way](values.text("session_id"));
+    async save(values) {
+      const result = await makeOffer(values.text("session_id"));
       onDone?.(way);
-      return outcome;
+      return result;
     },
-    formatError: explainEnrolment,
+    formatError: formatEnrolmentError,
   });
   return openDialog(t(`courses.way.${way}`), (close) =>
     renderResource(sessions, (all) => (all.length ? form.render(close) : renderNoSession(unit, sessions, kind))),
   );
 }
 
-/** @param {(Training["OfferRequest"] & {id: string})[]} items */
-async function recordOffers(items) {
+/**
+ * Records each conversation as an offer that was made today. The server accepts or rejects each one separately.
+ *
+ * @param {string} session_id
+ * @param {{id: string, member_id: string}[]} conversations
+ */
+async function recordConversations(session_id, conversations) {
+  const items = conversations.map((conversation) => ({ ...conversation, session_id, offered_on: today() }));
   const { results } = await post("/training/offers/batch", { body: { items } });
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
+  // If all were rejected, the likely cause is what they share: the session is over or cancelled.
   if (!saved.length) throw new ValidationError({ session_id: t("invite.over") });
-  const undo = async () => {
-    for (const { id } of saved)
+  async function undo() {
+    for (const { id } of saved) {
       await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });
-  };
+    }
+  }
   return { successMessage: t("courses.talked", { count: saved.length }), undo };
 }
 
-/** @param {ApiError} error */
-export function explainEnrolment({ errors }) {
-  return Object.keys(errors).some((name) => name.startsWith("member_ids")) ? t("courses.cannot_enrol") : undefined;
+/**
+ * Returns the message for an error about one of the members, or undefined for any other error.
+ *
+ * @param {ApiError} error
+ */
+export function formatEnrolmentError({ errors }) {
+  const isAboutMember = Object.keys(errors).some((field) => field.startsWith("member_ids"));
+  return isAboutMember ? t("courses.cannot_enrol") : undefined;
 }
 
 /**

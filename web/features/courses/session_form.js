@@ -1,4 +1,11 @@
-/** The forms that plan and change a course session. */
+/**
+ * The dialogs in which an officer plans or changes a course session, which is one occasion on which a unit holds a course.
+ *
+ * A session's `mode` says whether people meet on site, remotely, or both. It is `open` if members of other units may
+ * enrol. It always has a first day, `starts_on`, but one that was planned through the API may lack `starts_at` and `ends_at`.
+ *
+ * The party has one branch in each municipality, so the API identifies a session's `municipality` by that branch's code.
+ */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
@@ -18,36 +25,69 @@ import { buildUrl } from "../../ui/url.js";
 
 /** @typedef {Training["SessionResponse"] & {id: string}} Session */
 /** @typedef {Session["mode"]} Mode */
-/** @typedef {{value: string, label: string}[]} Places */
+/** @typedef {{value: string, label: string}} Choice */
 
 const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
+const NO_MUNICIPALITY = { value: "", label: "–" };
 
-/** @returns {Promise<Places>} */
-async function fetchPlaces() {
-  const { items } = await get("/access/branches", { token: null });
-  const places = items.map(({ code, name }) => ({ value: code, label: name }));
-  return [{ value: "", label: "–" }, ...places.sort((a, b) => compareTexts(a.label, b.label))];
+/** @returns {Promise<Choice[]>} */
+async function fetchMunicipalities() {
+  const { items: branches } = await get("/access/branches", { token: null }); // The list is public.
+  const choices = branches.map(({ code, name }) => ({ value: code, label: name }));
+  choices.sort((a, b) => compareTexts(a.label, b.label));
+  return [NO_MUNICIPALITY, ...choices];
 }
 
-/** @type {(fields: Fields, session: Partial<Session>) => unknown} */
+/**
+ * Renders the first day, the hours, and the last day, which stays empty for a session of one day.
+ *
+ * @param {Fields} fields
+ * @param {Partial<Session>} session
+ */
 function renderTimeFields(fields, { starts_on, starts_at, ends_at }) {
-  const lastDay = ends_at && dayOf(ends_at) !== starts_on ? dayOf(ends_at) : null;
-  const day = { type: "date", value: starts_on, apiNames: ["starts_at", "starts_on", "unit"] };
-  const hours = fields.hours(
+  const hoursFields = fields.hours(
     ["from", t("courses.from"), { value: starts_at ? timeOf(starts_at) : "18:00" }],
     ["until", t("courses.until"), { value: ends_at ? timeOf(ends_at) : "21:00" }],
   );
-  return html`${fields.input("day", t("courses.day"), day)}${hours}
-  ${fields.input("ends_at", t("courses.last_day"), { type: "date", value: lastDay, isOptional: true, errorMessage: t("courses.too_long") })}`;
+  const dayField = fields.input("day", t("courses.day"), {
+    type: "date",
+    value: starts_on,
+    // The API's errors about these are shown at this field. It blames `unit` if the unit is not active on that day.
+    apiNames: ["starts_at", "starts_on", "unit"],
+  });
+  const lastDay = ends_at && dayOf(ends_at) !== starts_on ? dayOf(ends_at) : null;
+  // The field has only a day, but is named `ends_at` so that it shows the API's error about a session that is too long.
+  const lastDayField = fields.input("ends_at", t("courses.last_day"), {
+    type: "date",
+    value: lastDay,
+    isOptional: true,
+    errorMessage: t("courses.too_long"),
+  });
+  return html`${dayField}${hoursFields}
+  ${lastDayField}`;
 }
 
-/** @type {(fields: Fields, mode: Mode, places: Places, session: Partial<Session>) => unknown} */
-function renderVenueFields(fields, mode, places, { address, municipality, link, capacity, open = true }) {
-  const renderVenue = () => html`<div class="columns">
+/**
+ * @param {Fields} fields
+ * @param {Choice[]} municipalities
+ * @param {Partial<Session>} session
+ */
+const renderVenueFields = (fields, municipalities, { address, municipality }) => html`<div class="columns">
     ${fields.input("address", t("courses.address"), { value: address, isOptional: true, maxLength: 200 })}
-    ${fields.select("municipality", t("courses.municipality"), places, { value: municipality, isOptional: true })}</div>`;
+    ${fields.select("municipality", t("courses.municipality"), municipalities, { value: municipality, isOptional: true })}</div>`;
+
+/**
+ * Renders the fields for where people attend, how many can, and who may.
+ *
+ * @param {Fields} fields
+ * @param {Mode} mode
+ * @param {Choice[]} municipalities
+ * @param {Partial<Session>} session
+ */
+function renderAttendanceFields(fields, mode, municipalities, session) {
+  const { link, capacity, open = true } = session;
   const linkOptions = { type: "url", value: link, maxLength: 500, errorMessage: t("courses.link_invalid") };
-  const seats = {
+  const capacityOptions = {
     type: "number",
     value: capacity,
     min: 1,
@@ -55,16 +95,22 @@ function renderVenueFields(fields, mode, places, { address, municipality, link, 
     isOptional: true,
     hint: t("courses.seats_hint"),
   };
-  return html`${mode === "remote" ? nothing : renderVenue()}
+  return html`${mode === "remote" ? nothing : renderVenueFields(fields, municipalities, session)}
     ${mode === "physical" ? nothing : fields.input("link", t("courses.link"), linkOptions)}
-    ${fields.input("capacity", t("courses.seats"), seats)}
+    ${fields.input("capacity", t("courses.seats"), capacityOptions)}
     ${fields.checkbox("open", t("courses.open_hint"), { value: open })}`;
 }
 
-/** @param {Values} values */
-function readDetails(values) {
-  const starts_at = instantOf(values.text("day"), values.text("from"));
-  const ends_at = instantOf(values.optional("ends_at") ?? values.text("day"), values.text("until"));
+/**
+ * Returns the values that both dialogs can set, as the officer has left them in the form.
+ *
+ * @param {Values} values
+ */
+function readEditable(values) {
+  const firstDay = values.text("day");
+  const lastDay = values.optional("ends_at") ?? firstDay;
+  const starts_at = instantOf(firstDay, values.text("from"));
+  const ends_at = instantOf(lastDay, values.text("until"));
   if (ends_at <= starts_at) throw new ValidationError({ until: t("courses.ends_early") });
   return {
     starts_at,
@@ -78,39 +124,73 @@ function readDetails(values) {
 }
 
 /**
- * Opens the form for a new session, and resolves when the form has closed. Saving opens the session's page, unless
- * `staysOnPage` is set, in which case the caller shows the new session. `kind` is that of the course that is chosen at first.
+ * Returns a saved session's values in the same format as `readEditable`, so that the two can be compared.
+ *
+ * @param {Session} session
+ */
+const savedValuesOf = (session) => ({
+  starts_at: session.starts_at ? new Date(session.starts_at).toISOString() : "",
+  ends_at: session.ends_at ? new Date(session.ends_at).toISOString() : "",
+  address: session.address ?? null,
+  municipality: session.municipality ?? null,
+  link: session.link ?? null,
+  capacity: session.capacity ?? null,
+  open: session.open ?? true,
+});
+
+/** @param {string} unitCode */
+async function fetchChoices(unitCode) {
+  const [allCourses, municipalities] = await Promise.all([
+    getAll("/training/courses", { query: { unit: unitCode } }),
+    fetchMunicipalities(),
+  ]);
+  // Members take an `always_open` course on their own, at any time, so nobody plans sessions for it.
+  const courses = allCourses.filter((course) => !course.always_open);
+  courses.sort((a, b) => compareTexts(a.title, b.title));
+  return { courses, municipalities };
+}
+
+/**
+ * Opens the dialog for a new session, and resolves when it has closed.
+ *
  * @param {Pick<Unit, "code">} unit
- * @param {{kind?: string, day?: string, staysOnPage?: boolean}} options
+ * @param {object} options
+ * @param {string} [options.kind] A course of this kind is preselected.
+ * @param {string} [options.day] The day to suggest.
+ * @param {boolean} [options.staysOnPage] Unless this is set, saving opens the new session's page.
  */
 export function planSession(unit, { kind = "member_education", day, staysOnPage = false } = {}) {
-  const choices = createStaticResource(async () => {
-    const [all, places] = await Promise.all([
-      getAll("/training/courses", { query: { unit: unit.code } }),
-      fetchPlaces(),
-    ]);
-    const courses = all.filter((course) => !course.always_open).sort((a, b) => compareTexts(a.title, b.title));
-    return { courses, places };
-  });
+  const choices = createStaticResource(() => fetchChoices(unit.code));
   const id = newId();
   /** @type {Mode} */
   let mode = "physical";
-  const onChange = (/** @type {string} */ value) => {
+
+  /** @param {string} value */
+  function chooseMode(value) {
     mode = MODES.find((knownMode) => knownMode === value) ?? mode;
     rerender();
-  };
+  }
+
+  /** @param {Fields} fields */
+  function renderFields(fields) {
+    const { courses = [], municipalities = [] } = choices.value ?? {};
+    const courseChoices = courses.map((course) => ({ value: course.id ?? "", label: course.title }));
+    const preselected = courses.find((course) => course.kind === kind);
+    const modeChoices = MODES.map((value) => ({ value, label: t(`courses.mode.${value}`) }));
+    // A branch gets its own municipality. Any other unit's code matches no choice, which leaves the field empty.
+    /** @type {Partial<Session>} */
+    const suggested = { municipality: unit.code };
+    if (day) suggested.starts_on = day;
+    return html`${fields.select("course_id", t("invite.which.course"), courseChoices, { value: preselected?.id })}
+        ${renderTimeFields(fields, suggested)}${fields.select("mode", t("courses.mode"), modeChoices, { onChange: chooseMode })}
+        ${renderAttendanceFields(fields, mode, municipalities, suggested)}`;
+  }
+
   const form = new Form({
     submitLabel: t("courses.plan"),
-    fields: (fields) => {
-      const { courses = [], places = [] } = choices.value ?? {};
-      const titles = courses.map((course) => ({ value: course.id ?? "", label: course.title }));
-      const modes = MODES.map((value) => ({ value, label: t(`courses.mode.${value}`) }));
-      return html`${fields.select("course_id", t("invite.which.course"), titles, { value: courses.find((course) => course.kind === kind)?.id })}
-        ${renderTimeFields(fields, day ? { starts_on: day } : {})}${fields.select("mode", t("courses.mode"), modes, { onChange })}
-        ${renderVenueFields(fields, mode, places, { municipality: unit.code })}`;
-    },
-    save: async (values) => {
-      const body = { id, unit: unit.code, course_id: values.text("course_id"), mode, ...readDetails(values) };
+    fields: renderFields,
+    async save(values) {
+      const body = { id, unit: unit.code, course_id: values.text("course_id"), mode, ...readEditable(values) };
       await post("/training/sessions", { body });
       if (!staysOnPage) await navigateWithToast(buildUrl(`/courses/sessions/${id}`), t("courses.planned"));
     },
@@ -123,25 +203,21 @@ export function planSession(unit, { kind = "member_education", day, staysOnPage 
 
 /** @param {Session} session */
 export function changeSession(session) {
-  const places = createStaticResource(fetchPlaces);
-  const { id: session_id, address = null, municipality = null, link = null, capacity = null, open = true } = session;
-  const starts_at = session.starts_at ? new Date(session.starts_at).toISOString() : "";
-  const ends_at = session.ends_at ? new Date(session.ends_at).toISOString() : "";
+  const municipalities = createStaticResource(fetchMunicipalities);
   const form = new Form({
-    fields: (
-      fields,
-    ) => html`${renderTimeFields(fields, session)}${renderVenueFields(fields, session.mode, places.value ?? [], session)}
-      <p class="soft">${t("courses.change_about")}</p>`,
-    save: async (values) => {
-      const { changes } = diffValues(
-        { starts_at, ends_at, address, municipality, link, capacity, open },
-        readDetails(values),
-      );
-      if (changes.capacity && changes.capacity < session.enrolled)
-        throw new ValidationError({ capacity: t("courses.too_few_seats") });
-      await patch("/training/sessions/{session_id}", { path: { session_id }, body: changes });
+    fields(fields) {
+      const timeFields = renderTimeFields(fields, session);
+      const attendanceFields = renderAttendanceFields(fields, session.mode, municipalities.value ?? [], session);
+      return html`${timeFields}${attendanceFields}
+      <p class="soft">${t("courses.change_about")}</p>`;
+    },
+    async save(values) {
+      const { changes } = diffValues(savedValuesOf(session), readEditable(values));
+      const hasTooFewSeats = changes.capacity && changes.capacity < session.enrolled;
+      if (hasTooFewSeats) throw new ValidationError({ capacity: t("courses.too_few_seats") });
+      await patch("/training/sessions/{session_id}", { path: { session_id: session.id }, body: changes });
       return { successMessage: t("courses.changed") };
     },
   });
-  return openDialog(t("courses.change"), (close) => renderResource(places, () => form.render(close)));
+  return openDialog(t("courses.change"), (close) => renderResource(municipalities, () => form.render(close)));
 }

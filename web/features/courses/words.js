@@ -32,7 +32,7 @@ export const aboutSession = (session) =>
  * For a row whose badge has the date: `Fredag 18:00 · Folkets hus · Fullt`
  * @param {Upcoming} session
  */
-export function besideDate(session) {
+export function describeWithoutDate(session) {
   const { starts_on, starts_at } = session;
   if (!starts_on) return aboutSession(session);
   const when = `${capitalise(formatDate(starts_on, { weekday: "long" }))} ${starts_at ? formatTime(starts_at) : ""}`;

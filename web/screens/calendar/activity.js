@@ -37,7 +37,7 @@ export default function activityPage({ path, session }) {
   );
   const canChange = session.scopes.includes("campaign:activities");
   const canInvite = session.scopes.includes("mail:send");
-  const data = {
+  const pageData = {
     ...loadRelated(id, canInvite),
     canChange,
     canInvite,
@@ -45,13 +45,13 @@ export default function activityPage({ path, session }) {
   };
   return () => {
     const activity = summary.value;
-    const content = renderResource(summary, (loaded) => renderActivityCards(loaded, data));
+    const content = renderResource(summary, (loaded) => renderActivityCards(loaded, pageData));
     const back = canChange ? { back: backLink(activity) } : {};
     if (!activity) return page({ title: t("activities.activity"), ...back }, content);
     const stage = activityStage(activity);
     const subtitle = tag(t(`activities.status.${stage}`), STAGE_COLOURS[stage]);
     const heading = { title: activity.title, tabTitle: t("activities.activity"), subtitle };
-    const buttons = canChange ? buttonsOf(activity, data, session) : {};
+    const buttons = canChange ? renderHeadingButtons(activity, pageData, session) : {};
     return page({ ...heading, ...back, ...buttons }, content);
   };
 }
@@ -78,10 +78,10 @@ function renderRollButton({ kind, unit, starts_at, board_only }) {
 /**
  * The heading's `actions` and `menuItems`, which depend on the activity's stage.
  * @param {Activity} activity
- * @param {PageData} data
+ * @param {PageData} pageData
  * @param {Session} session
  */
-function buttonsOf(activity, { canInvite, invitations }, session) {
+function renderHeadingButtons(activity, { canInvite, invitations }, session) {
   const hasInvited = Boolean(invitations.value?.length);
   const primary = /** @type {const} */ ({ variant: "primary" });
   const destructive = { isDestructive: true };
@@ -103,9 +103,9 @@ function buttonsOf(activity, { canInvite, invitations }, session) {
       menuItems: [copy, button(t("activities.remove_report"), () => removeReport(activity), destructive), takedown],
     };
   const inviteLabel = t(activity.board_only ? "activities.call_board" : "activities.invite");
-  const inviteLook = hasInvited ? {} : primary;
+  const inviteOptions = hasInvited ? {} : primary;
   const invite = canInvite
-    ? button(inviteLabel, () => inviteMembers(activity), { ...inviteLook, icon: "mail" })
+    ? button(inviteLabel, () => inviteMembers(activity), { ...inviteOptions, icon: "mail" })
     : nothing;
   const actions = html`
     ${hasActivityBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}

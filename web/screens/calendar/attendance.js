@@ -30,7 +30,7 @@ const MAX_GUESTS = 100_000;
  * @property {string} id
  * @property {boolean} isMember False for a prospect.
  * @property {string} name
- * @property {string} about
+ * @property {string} note
  * @property {boolean} came What the service has recorded so far.
  * @property {boolean} isChecked What the dialog shows now.
  * @property {boolean} [isRegular] Whether this is a member who usually comes, but has not signed up.
@@ -51,12 +51,12 @@ class AttendanceSheet {
     this.rows = people.map(({ signup, ...person }) => {
       const status = signup?.status;
       const signupText = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
-      const about = [signupText, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
+      const note = [signupText, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
       const isExpected = person.isMember && status === "signed_up";
-      return { ...person, about, isChecked: this.isCorrection ? person.came : isExpected };
+      return { ...person, note, isChecked: this.isCorrection ? person.came : isExpected };
     });
     for (const regular of regulars.filter(({ id }) => !people.some((person) => person.id === id)))
-      this.rows.push({ ...regular, isMember: true, about: "", came: false, isChecked: false, isRegular: true });
+      this.rows.push({ ...regular, isMember: true, note: "", came: false, isChecked: false, isRegular: true });
     const recorded = idsOf(people.filter((person) => person.came));
     /** How many members came, but have been erased since. They have no row, but still count. */
     this.erasedCount = activity.members - recorded.member_ids.length;
@@ -78,7 +78,7 @@ class AttendanceSheet {
   #add({ id, name }) {
     const row = this.rows.find((candidate) => candidate.id === id);
     if (row) row.isChecked = true;
-    else this.rows.unshift({ id, name, isMember: true, about: "", came: false, isChecked: true });
+    else this.rows.unshift({ id, name, isMember: true, note: "", came: false, isChecked: true });
     markFormDirty();
   }
 
@@ -89,7 +89,7 @@ class AttendanceSheet {
       rerender();
     };
     return html`<li><label><input class="ds-input" type="checkbox" .checked=${row.isChecked} @change=${toggle}>
-      <span><b>${row.name}</b><small class="detail">${row.about}</small></span></label></li>`;
+      <span><b>${row.name}</b><small class="detail">${row.note}</small></span></label></li>`;
   }
 
   /** @param {Row[]} rows */
@@ -143,7 +143,7 @@ class AttendanceSheet {
     const { id, guests: earlierGuests, signatures: earlierSignatures } = this.activity;
     const path = { activity_id: id };
     /** @param {Campaign["AttendanceRequest"]} body */
-    const send = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
+    const postAttendance = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
     if (!this.isCorrection) {
       // Somebody else may have reported since the dialog opened. Our undo would then void their report too.
       const { status } = await get("/campaign/activities/{activity_id}", { path });
@@ -155,7 +155,7 @@ class AttendanceSheet {
     const prospects = this.rows.filter((row) => row.isChecked && !row.isMember);
     const guests = this.unnamedGuests + prospects.length;
     const signatures = values.optional("signatures") ? values.number("signatures") : null;
-    const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures });
+    const saved = await postAttendance({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures });
     const reversal = {
       ...idsOf(removed),
       absent: added.map((row) => row.id),
@@ -165,7 +165,7 @@ class AttendanceSheet {
     return {
       successMessage: t("activities.reported", { count: saved.members + saved.guests }),
       rowId: id,
-      undo: () => (this.isCorrection ? send(reversal) : voidAttendance(this.activity)),
+      undo: () => (this.isCorrection ? postAttendance(reversal) : voidAttendance(this.activity)),
     };
   }
 }

@@ -59,7 +59,11 @@ export function createMonthView(context) {
   const own = isAboveBranches && !query.has("below");
   // Each kind of entry is a resource of its own, so the month is rendered as soon as one of them has loaded.
   const sources = loadEntries(context, { first: weeks[0][0], last: weeks[weeks.length - 1][6], own });
-  const next = loadEntries(context, { first: today(), last: addDays(today(), NEXT_DAYS), own: isAboveBranches });
+  const upcomingSources = loadEntries(context, {
+    first: today(),
+    last: addDays(today(), NEXT_DAYS),
+    own: isAboveBranches,
+  });
   const scopeLink = html`<a href=${currentUrlWith({ month, below: own ? 1 : null })}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
   const title = capitalise(formatDate(`${month}-01`, { month: "long", year: "numeric" }));
 
@@ -74,7 +78,7 @@ export function createMonthView(context) {
       </div>
       ${loadingOrErrors}
       ${sources.some(({ value }) => value) ? renderDays() : nothing}`;
-    return html`${wideScreen.matches ? renderNextCards(entriesOf(next)) : nothing}${card({}, content)}`;
+    return html`${wideScreen.matches ? renderNextCards(entriesOf(upcomingSources)) : nothing}${card({}, content)}`;
   };
 }
 

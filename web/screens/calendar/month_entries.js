@@ -28,7 +28,7 @@ export const ICONS = { meeting: "messages-square", course: "graduation-cap", can
 
 const DAY_MS = 86_400_000;
 /** The services filter by the first day, so reading starts this much earlier to find what is still going on. */
-const LONGEST_DAYS = 14;
+const MAX_DURATION_DAYS = 14;
 
 /**
  * Returns the days that a period covers. An evening that lasts past midnight covers only its first day.
@@ -109,7 +109,7 @@ const isSelfPaced = (session) => session.id === session.course_id;
  * @param {{first: string, last: string, own: boolean}} filter `own` leaves out the units below.
  */
 export function loadEntries({ session, unit }, { first, last, own }) {
-  const query = { unit: unit.code, from: addDays(first, -LONGEST_DAYS), to: last };
+  const query = { unit: unit.code, from: addDays(first, -MAX_DURATION_DAYS), to: last };
   const fetchActivities = async () =>
     (await getAll("/campaign/activities", { query: { ...query, own } }))
       .filter(({ status }) => status !== "cancelled")

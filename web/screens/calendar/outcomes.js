@@ -1,10 +1,22 @@
-/** What became of an activity: how it went, or why it was cancelled. */
+/**
+ * The dialogs in which an officer records what became of an activity.
+ *
+ * An activity's status is "planned" at first, and then changes in one of two ways:
+ *
+ * - It becomes "held" when somebody reports who came. The officer can add an evaluation, which is a grade and two texts.
+ *   Removing the report deletes both the attendance and the evaluation, and makes the activity "planned" again.
+ * - It becomes "cancelled", with a reason. Restoring it makes it "planned" again.
+ *
+ * A series is a repeating activity, and each of its dates is an activity of its own. A hosted activity is one that a member
+ * has offered to arrange, and is never in a series. Its online meeting belongs to that member, so the server erases the
+ * `link` when it is cancelled, and needs a link in order to restore it. Every other activity keeps its link.
+ */
 
 /** @import { Activity } from "../../features/activities/activity_form.js" */
 import { post } from "../../api/client.js";
 import { renderSignupNotice } from "../../features/activities/activity_form.js";
-import { REASONS, reasonOf } from "../../features/activities/details.js";
-import { fetchLaterDates, reachField } from "../../features/activities/series.js";
+import { knownReasonOrOther, REASONS } from "../../features/activities/details.js";
+import { fetchLaterDates, includesLaterDates, renderWhichDatesField } from "../../features/activities/series.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
@@ -18,47 +30,64 @@ export const gradeChoices = () =>
 /** @param {{id: string}} activity */
 const pathOf = (activity) => ({ activity_id: activity.id });
 
-/** @type {(activity: {id: string}) => Promise<unknown>} */
+/**
+ * Removes the report.
+ *
+ * @param {{id: string}} activity
+ */
 export const voidAttendance = (activity) =>
   post("/campaign/activities/{activity_id}/attendance/void", { path: pathOf(activity), body: {} });
 
-/** @type {(activity: Activity, body: Campaign["ActivityEvaluationRequest"]) => Promise<unknown>} */
+/**
+ * @param {Activity} activity
+ * @param {Campaign["ActivityEvaluationRequest"]} body A null clears that part of the evaluation.
+ */
 const postEvaluation = (activity, body) =>
   post("/campaign/activities/{activity_id}/evaluation", { path: pathOf(activity), body });
 
-/** @type {(activity: Activity, reason: string | null) => Promise<unknown>} */
-const postCancel = (activity, reason) =>
-  post("/campaign/activities/{activity_id}/cancel", { path: pathOf(activity), body: { reason: reasonOf(reason) } });
+/**
+ * @param {Activity} activity
+ * @param {string | null} reason
+ */
+function postCancel(activity, reason) {
+  const body = { reason: knownReasonOrOther(reason) };
+  return post("/campaign/activities/{activity_id}/cancel", { path: pathOf(activity), body });
+}
 
-/** @type {(activity: Activity, link?: string | null) => Promise<unknown>} */
+/**
+ * @param {Activity} activity
+ * @param {string | null} link Null leaves the stored link as it is.
+ */
 const postRestore = (activity, link = null) =>
   post("/campaign/activities/{activity_id}/restore", { path: pathOf(activity), body: { link } });
 
 /** @param {Activity} activity */
 export async function removeReport(activity) {
   const confirmLabel = t("activities.remove_report");
-  await confirmAndMutate(
-    { title: `${confirmLabel}?`, message: t("activities.remove_report_about"), confirmLabel },
-    async () => {
-      await voidAttendance(activity);
-      return { successMessage: t("activities.report_removed") };
-    },
-  );
+  const question = { title: `${confirmLabel}?`, message: t("activities.remove_report_about"), confirmLabel };
+  await confirmAndMutate(question, async () => {
+    await voidAttendance(activity);
+    return { successMessage: t("activities.report_removed") };
+  });
 }
 
 /** @param {Activity} activity */
 export function evaluateActivity(activity) {
   const { grade, worked, improve } = activity;
-  const text = { isOptional: true, maxLength: 1000, errorMessage: t("activities.impersonal") };
+  // The server rejects a text with contact details or an identity number, which "activities.impersonal" explains.
+  const textOptions = { isOptional: true, maxLength: 1000, errorMessage: t("activities.impersonal") };
   return openFormDialog({
     title: t("activities.evaluation"),
     fields: (fields) => html`
       ${fields.choices("grade", t("activities.how"), gradeChoices(), { value: String(grade) })}
-      ${fields.textarea("worked", t("activities.worked"), { ...text, value: worked })}
-      ${fields.textarea("improve", t("activities.improve"), { ...text, value: improve })}`,
+      ${fields.textarea("worked", t("activities.worked"), { ...textOptions, value: worked })}
+      ${fields.textarea("improve", t("activities.improve"), { ...textOptions, value: improve })}`,
     async save(values) {
-      const texts = { worked: values.optional("worked"), improve: values.optional("improve") };
-      await postEvaluation(activity, { grade: values.number("grade"), ...texts });
+      await postEvaluation(activity, {
+        grade: values.number("grade"),
+        worked: values.optional("worked"),
+        improve: values.optional("improve"),
+      });
       return {
         successMessage: t("activities.evaluated"),
         undo: () => postEvaluation(activity, { grade, worked, improve }),
@@ -68,8 +97,10 @@ export function evaluateActivity(activity) {
 }
 
 /**
+ * Opens the dialog that cancels an activity. If its time has passed, the dialog only asks why it did not take place.
+ *
  * @param {Activity} activity
- * @param {boolean} hasInvited
+ * @param {boolean} hasInvited Whether an invitation has been mailed.
  */
 export function cancelActivity(activity, hasInvited) {
   const reasons = REASONS.map((value) => ({ value, label: t(`activities.reason.${value}`) }));
@@ -78,13 +109,16 @@ export function cancelActivity(activity, hasInvited) {
     title: t(isOver ? "activities.missed" : "activities.cancel_title"),
     cancelLabel: t("action.keep"),
     submitLabel: t(isOver ? "action.save" : "activities.cancel_title"),
-    fields: (fields) =>
-      html`${isOver ? nothing : renderSignupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}
-        ${fields.choices("reason", t("activities.reason"), reasons)}`,
+    fields(fields) {
+      const notice = isOver ? nothing : renderSignupNotice(activity, hasInvited);
+      const whichDatesField = isOver ? nothing : renderWhichDatesField(fields, activity);
+      return html`${notice}${whichDatesField}
+        ${fields.choices("reason", t("activities.reason"), reasons)}`;
+    },
     async save(values) {
-      // `reachField` asks whether to cancel only this date of a series, or the later dates too.
-      if (values.text("reach") === "series") return cancelSeries(activity, values.text("reason"));
-      await postCancel(activity, values.text("reason"));
+      const reason = values.text("reason");
+      if (includesLaterDates(values)) return cancelThisAndLaterDates(activity, reason);
+      await postCancel(activity, reason);
       return { successMessage: t("activities.cancelled"), undo: () => postRestore(activity, activity.link) };
     },
   });
@@ -94,10 +128,10 @@ export function cancelActivity(activity, hasInvited) {
  * @param {Activity} activity
  * @param {string} reason
  */
-async function cancelSeries(activity, reason) {
-  const dates = await fetchLaterDates(activity);
-  const request = { path: pathOf(activity), body: { reason: reasonOf(reason) } };
-  await post("/campaign/activities/{activity_id}/series/cancel", request);
+async function cancelThisAndLaterDates(activity, reason) {
+  const dates = await fetchLaterDates(activity); // Includes this date.
+  const body = { reason: knownReasonOrOther(reason) };
+  await post("/campaign/activities/{activity_id}/series/cancel", { path: pathOf(activity), body });
   return {
     successMessage: t("activities.cancelled_series", { count: dates.length }),
     async undo() {
@@ -106,7 +140,11 @@ async function cancelSeries(activity, reason) {
   };
 }
 
-/** @param {Activity} activity */
+/**
+ * Restores a cancelled activity, after asking for a new link if the old one was erased.
+ *
+ * @param {Activity} activity
+ */
 export function restoreActivity(activity) {
   /** @param {string | null} link */
   async function restore(link) {
@@ -115,12 +153,12 @@ export function restoreActivity(activity) {
   }
   const needsLink = activity.mode !== "physical" && !activity.link;
   if (!needsLink) return runMutation(() => restore(null));
+  const linkOptions = { maxLength: 500, errorMessage: t("activities.invalid_link") };
   return openFormDialog({
     title: t("activities.restore"),
     submitLabel: t("activities.restore"),
-    fields: (fields) =>
-      html`<p>${t("activities.restore_link")}</p>
-        ${fields.input("link", t("activities.link"), { maxLength: 500, errorMessage: t("activities.invalid_link") })}`,
+    fields: (fields) => html`<p>${t("activities.restore_link")}</p>
+        ${fields.input("link", t("activities.link"), linkOptions)}`,
     save: (values) => restore(values.text("link")),
   });
 }

@@ -10,9 +10,9 @@ import { createResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { openSubscription } from "./calendar.js";
 import { countUnreportedActivities } from "./count.js";
-import { createHostingCards } from "./hosting.js";
+import { createHostOffersCard } from "./hosting.js";
 import { createMonthView, wideScreen } from "./month.js";
-import { renderTitleLink, renderWhoCameButton, stageList } from "./stage_list.js";
+import { createStageList, renderTitleLink, renderWhoCameButton } from "./stage_list.js";
 import { t } from "./texts/index.js";
 
 const MAX_REMINDERS = 2;
@@ -24,10 +24,10 @@ export default function calendar(context) {
   // These cards show when the calendar opens, but not once the officer has gone to a certain list or month.
   const hasChosenView = query.has("list") || query.has("month");
   const renderReminders = hasChosenView ? () => nothing : createReminderCard(unit);
-  const renderHosting = hasChosenView ? () => nothing : createHostingCards(unit);
+  const renderHosting = hasChosenView ? () => nothing : createHostOffersCard(unit);
   const { render: view, downloadButton } = isMonth
     ? { render: createMonthView(context), downloadButton: null }
-    : stageList(context);
+    : createStageList(context);
   const plan = button(t("activities.plan"), () => planActivity(unit), { variant: "primary", icon: "plus" });
   // The calendar to subscribe to includes the annual plan, so it is only for those who plan the unit's activities.
   const subscribe =

@@ -35,7 +35,7 @@ async function fetchNames(people) {
 }
 
 /**
- * Adds `name` and `isWithinReach`. People outside the user's units are numbered instead, so that they can be told apart.
+ * Adds `name` and `maySeeName`. People outside the user's units are numbered instead, so that they can be told apart.
  * @template {Person} T
  * @param {T[]} people
  */
@@ -44,7 +44,7 @@ async function withNames(people) {
   let number = 0;
   return people.map((person) => ({
     ...person,
-    isWithinReach: names.has(person.id),
+    maySeeName: names.has(person.id),
     name: names.get(person.id) ?? t("activities.no_name", { number: ++number }),
   }));
 }

@@ -67,11 +67,11 @@ function renderLists(activity, entries, canChange) {
   if (!entries.length) return emptyState(t(activity.open ? "activities.no_signups" : "activities.no_signups_closed"));
   const row = (/** @type {Entry} */ entry) => {
     const isRemote = activity.mode === "hybrid" && entry.signup.remote;
-    const about = [!entry.isMember && t("activities.prospect"), isRemote && t("activities.mode.remote")];
+    const notes = [!entry.isMember && t("activities.prospect"), isRemote && t("activities.mode.remote")];
     const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: entry.name });
     return {
       title: entry.name,
-      description: about.filter(Boolean).join(" · "),
+      description: notes.filter(Boolean).join(" · "),
       trailing: canChange && button(t("activities.cancel_signup"), () => cancel(entry), options),
     };
   };

@@ -30,7 +30,7 @@ const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancell
  * Starts to load the list that the URL names. Returns the functions that render it and the button that downloads it.
  * @param {Context} context
  */
-export function stageList({ unit, query }) {
+export function createStageList({ unit, query }) {
   const filter = filterOf(query);
   const { stage, year, own } = filter;
   const organiser = { unit: unit.code, own };
@@ -45,7 +45,7 @@ export function stageList({ unit, query }) {
     columns: columnsOf(stage, unit),
     empty: emptyState(t(`activities.empty.${stage}`)),
   });
-  const save = () =>
+  const downloadList = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("activities.file"));
   const total = () => {
     const listedYears = counts.value?.filter((yearCounts) => !year || yearCounts.year === year);
@@ -57,7 +57,7 @@ export function stageList({ unit, query }) {
   return {
     render: () => card({}, renderContent()),
     downloadButton: () =>
-      Boolean(total()) && button(t("activities.download"), () => runMutation(save), { icon: "download" }),
+      Boolean(total()) && button(t("activities.download"), () => runMutation(downloadList), { icon: "download" }),
   };
 }
 

@@ -16,7 +16,7 @@ function selectSeated(participants) {
   const signedUp = participants.filter((person) => person.signup);
   const members = signedUp.filter((person) => person.isMember);
   const seated = members.filter((member) => member.signup?.status === "signed_up");
-  const withinReach = seated.filter((member) => member.isWithinReach);
+  const withinReach = seated.filter((member) => member.maySeeName);
   const chosen = withinReach.slice(0, MAX_CHOSEN);
   /** @type {LeftOut[]} */
   const leftOut = [

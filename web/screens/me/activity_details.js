@@ -3,7 +3,7 @@
 /** @import { Activity } from "./activities.js" */
 import { get } from "../../api/client.js";
 import { descriptionOf } from "../../features/activities/description.js";
-import { hostLines } from "../../features/activities/hosts.js";
+import { leaderAndPartnerLines } from "../../features/activities/hosts.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { renderAskLine } from "../../features/members/contacts.js";
 import { createPersonalLinkView } from "../../features/members/personal_link.js";
@@ -18,7 +18,7 @@ import { renderSignupButtons } from "./activity_signup.js";
 import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
-function timeOf({ starts_at, ends_at, all_day }) {
+function formatPeriod({ starts_at, ends_at, all_day }) {
   // An activity that ends at midnight does not reach into the next day.
   const last = Date.parse(ends_at) - 1;
   const isOneDay = dayOf(starts_at) === dayOf(last);
@@ -46,7 +46,7 @@ export function renderSignupStatus({ is_cancelled, is_leader, signup, waiting_po
 }
 
 /** @param {Activity} activity */
-export function renderLink({ link, mode, is_cancelled }) {
+export function renderMeetingLink({ link, mode, is_cancelled }) {
   if (mode === "physical" || is_cancelled) return null;
   return link
     ? html`<a href=${link} rel="noreferrer">${t("own_activities.open_link")}</a>`
@@ -57,7 +57,7 @@ export function renderLink({ link, mode, is_cancelled }) {
  * Returns the line that says whom to ask about the activity.
  * @param {Activity} activity
  */
-async function fetchAskLine({ unit, organiser, leader }) {
+async function fetchContactLine({ unit, organiser, leader }) {
   const [contacts, { email: unitEmail }] = await Promise.all([
     get("/membership/me/contacts", {}),
     fetchContactAddress(unit),
@@ -72,25 +72,25 @@ async function fetchAskLine({ unit, organiser, leader }) {
 
 /** @param {Activity} activity */
 export function showDetails(activity) {
-  const ask = createStaticResource(() => fetchAskLine(activity));
+  const contactLine = createStaticResource(() => fetchContactLine(activity));
   const { public_path: path, title } = activity;
   const renderShareButton = path ? createPersonalLinkView() : null;
   return openDialog(
     activity.title,
     (close) => html`
       ${descriptionList([
-        [t("own_activities.when"), timeOf(activity)],
+        [t("own_activities.when"), formatPeriod(activity)],
         [t("own_activities.where"), describeVenue(activity)],
-        [t("own_activities.link"), renderLink(activity)],
+        [t("own_activities.link"), renderMeetingLink(activity)],
         [t("own_activities.organiser"), organiserOf(activity)],
         [t("own_activities.free_seats"), activity.is_cancelled ? null : activity.free_seats],
         [t("own_activities.status"), renderSignupStatus(activity)],
       ])}
-      ${[...hostLines(activity), ...privacyWarning(activity)].map((line) => html`<p>${line}</p>`)}
+      ${[...leaderAndPartnerLines(activity), ...leaderSeesNameLines(activity)].map((line) => html`<p>${line}</p>`)}
       ${descriptionOf(activity)
         .split(/\n+/)
         .map((text) => (text ? html`<p>${withLinks(text)}</p>` : nothing))}
-      ${renderResource(ask, (line) => line)}
+      ${renderResource(contactLine, (line) => line)}
       <div class="buttons">${renderSignupButtons(activity, close)}${path && renderShareButton?.(t("friends.title"), { path, title })}</div>`,
   );
 }
@@ -99,5 +99,5 @@ export function showDetails(activity) {
  * Warns a member who has not signed up yet that the activity's leader will see their name.
  * @param {Activity} activity
  */
-export const privacyWarning = ({ has_leader, is_leader, signup }) =>
+export const leaderSeesNameLines = ({ has_leader, is_leader, signup }) =>
   has_leader && !is_leader && !signup ? [t("hosting.sees_name")] : [];

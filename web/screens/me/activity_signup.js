@@ -1,6 +1,13 @@
 /**
- * The buttons with which a member signs up for an activity, or cancels. In a series, either can apply to one date, or to
- * the activity's `remainingDates`, which are this date and the later ones. The API calls that choice `series`.
+ * The buttons with which a member signs up for an activity, or cancels their sign-up.
+ *
+ * An activity's `signup` is the member's own sign-up, if any, and `is_leader` says that the member leads the activity.
+ * `free_seats` is null if the seats are unlimited. If it is 0, signing up puts the member on the waiting list, unless
+ * they attend remotely, which takes no seat.
+ *
+ * A series is a repeating activity, and each of its dates is an activity of its own. A member can sign up for or cancel
+ * one date, or all `remainingDates`, which are this date and the later ones. The API's flag for the latter is `series`.
+ * Only one date has the button for that (`hasSeriesButton`): the first that the member neither leads nor has signed up for.
  */
 
 /** @import { ErrorFormatter } from "../../ui/errors.js" */
@@ -14,112 +21,141 @@ import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
 /**
- * Tells the dates of a series apart for a screen reader.
+ * Tells the dates of a series apart.
+ *
  * @param {Activity} activity
  */
 const titleWithDay = (activity) => `${activity.title}, ${formatLongDay(activity.starts_at)}`;
 
-/** @type {(id: string, series: boolean) => Promise<unknown>} */
-const postCancel = (id, series) =>
-  post("/campaign/me/signups/{signup_id}/cancel", { path: { signup_id: id }, body: { series } });
+/**
+ * @param {string} signup_id
+ * @param {boolean} series
+ */
+const postCancel = (signup_id, series) =>
+  post("/campaign/me/signups/{signup_id}/cancel", { path: { signup_id }, body: { series } });
 
 /** @type {ErrorFormatter} */
-const explain = ({ code }) => (code === "not_found" ? t("own_activities.closed") : undefined);
+const formatSignupError = ({ code }) => (code === "not_found" ? t("own_activities.closed") : undefined);
 
 /**
  * Asks whether the member will attend remotely. Returns undefined if they close the dialog.
+ *
  * @param {Activity} activity
  * @returns {Promise<boolean | undefined>}
  */
-const askIfRemote = (activity) =>
-  openDialog(
+function askIfRemote(activity) {
+  const onSiteLabel = t(activity.free_seats === 0 ? "own_activities.wait_on_site" : "activities.mode.physical");
+  return openDialog(
     t("own_activities.how"),
     (close) => html`<p>${titleWithDay(activity)}</p>
       <div class="buttons">
-        ${button(t(activity.free_seats === 0 ? "own_activities.wait_on_site" : "activities.mode.physical"), () => close(false))}
+        ${button(onSiteLabel, () => close(false))}
         ${button(t("activities.mode.remote"), () => close(true))}
       </div>`,
   );
-
-/**
- * Signs up for the date, and with `series` for the later dates too.
- * @type {(activity: Activity, series?: boolean) => Promise<void>}
- */
-async function signUp(activity, series = false) {
-  /**
-   * Only a hybrid activity lets the member choose.
-   * @type {boolean | null}
-   */
-  let remote = null;
-  if (activity.mode === "hybrid") {
-    const answer = await askIfRemote(activity);
-    if (answer === undefined) return;
-    remote = answer;
-  }
-  await runMutation(async () => {
-    const { id, status } = await post("/campaign/me/signups", { body: { activity_id: activity.id, remote, series } });
-    const undo = () => postCancel(id, series);
-    if (!series)
-      return {
-        successMessage: t(status === "waiting" ? "own_activities.now_waiting" : "own_activities.now_signed_up"),
-        undo,
-      };
-    const waitsForSomeDate = !remote && activity.remainingDates.some((date) => !date.signup && date.free_seats === 0);
-    const successMessage = t(waitsForSomeDate ? "own_activities.now_in_full_series" : "own_activities.now_in_series");
-    // Undoing would also withdraw the sign-ups that the member had before.
-    return activity.remainingDates.some((date) => date.signup) ? { successMessage } : { successMessage, undo };
-  }, explain);
 }
 
 /**
- * Somebody else may get the seat, so there is no undo.
- * @type {(activity: Activity, signupId: string) => Promise<void>}
+ * @param {Activity} activity
+ * @param {boolean | null} remote
  */
-async function cancel(activity, signupId) {
-  const hasSeatLimit = activity.free_seats !== null;
-  const loss = hasSeatLimit ? t("own_activities.cancel_about") : "";
-  const question = {
-    title: t("own_activities.cancel_title"),
-    message: `${titleWithDay(activity)}. ${loss}`,
-    confirmLabel: t("own_activities.cancel"),
-    cancelLabel: t("action.keep"),
-  };
-  const change = async (series = false) => {
-    await postCancel(signupId, series);
-    return { successMessage: t("own_activities.now_cancelled") };
-  };
-  const signedUpDates = activity.remainingDates.filter((date) => date.signup);
-  if (signedUpDates.length < 2) return confirmAndMutate(question, () => change(), explain);
-  /** @type {boolean | undefined} */
-  const series = await openDialog(
-    question.title,
-    (close) => html`<p>${question.message}</p>
+async function signUpForOneDate(activity, remote) {
+  const signup = await post("/campaign/me/signups", { body: { activity_id: activity.id, remote, series: false } });
+  const successMessage = t(signup.status === "waiting" ? "own_activities.now_waiting" : "own_activities.now_signed_up");
+  return { successMessage, undo: () => postCancel(signup.id, false) };
+}
+
+/**
+ * @param {Activity} activity
+ * @param {boolean | null} remote
+ */
+async function signUpForRemainingDates({ id, remainingDates }, remote) {
+  const signup = await post("/campaign/me/signups", { body: { activity_id: id, remote, series: true } });
+  const waitsForSomeDate = !remote && remainingDates.some((date) => !date.signup && date.free_seats === 0);
+  const successMessage = t(waitsForSomeDate ? "own_activities.now_in_full_series" : "own_activities.now_in_series");
+  // An undo cancels all remaining dates, so it would also cancel any sign-up that the member had before.
+  const hadSignups = remainingDates.some((date) => date.signup);
+  if (hadSignups) return { successMessage };
+  return { successMessage, undo: () => postCancel(signup.id, true) };
+}
+
+/**
+ * @param {Activity} activity
+ * @param {typeof signUpForOneDate | typeof signUpForRemainingDates} sendSignup
+ */
+async function signUp(activity, sendSignup) {
+  // Only a hybrid activity lets the member choose. For any other, the API takes null.
+  const remote = activity.mode === "hybrid" ? await askIfRemote(activity) : null;
+  if (remote === undefined) return; // The member closed the dialog.
+  await runMutation(() => sendSignup(activity, remote), formatSignupError);
+}
+
+/**
+ * Asks whether to cancel the later dates too. Returns undefined if the member closes the dialog.
+ *
+ * @param {{title: string, message: string}} question
+ * @returns {Promise<boolean | undefined>}
+ */
+const askIfLaterDates = ({ title, message }) =>
+  openDialog(
+    title,
+    (close) => html`<p>${message}</p>
       <div class="buttons">
         ${button(t("activities.only_this"), () => close(false))}${button(t("activities.this_and_later"), () => close(true))}
       </div>`,
   );
-  if (series !== undefined) await runMutation(() => change(series), explain);
+
+/**
+ * Somebody else may get the seat at once, so this asks first and offers no undo.
+ *
+ * @param {Activity} activity
+ * @param {string} signupId
+ */
+async function cancelSignup(activity, signupId) {
+  /** @param {boolean} series */
+  async function sendCancellation(series) {
+    await postCancel(signupId, series);
+    return { successMessage: t("own_activities.now_cancelled") };
+  }
+  const hasSeatLimit = activity.free_seats !== null;
+  const seatWarning = hasSeatLimit ? t("own_activities.cancel_about") : "";
+  const question = {
+    title: t("own_activities.cancel_title"),
+    message: `${titleWithDay(activity)}. ${seatWarning}`,
+    confirmLabel: t("own_activities.cancel"),
+    cancelLabel: t("action.keep"),
+  };
+  const signedUpDates = activity.remainingDates.filter((date) => date.signup);
+  if (signedUpDates.length < 2) return confirmAndMutate(question, () => sendCancellation(false), formatSignupError);
+  const series = await askIfLaterDates(question);
+  if (series !== undefined) await runMutation(() => sendCancellation(series), formatSignupError);
 }
 
 /**
- * The buttons to sign up or cancel.
  * @param {Activity} activity
  * @param {() => Promise<unknown>} closeDialog Closes the dialog that has the buttons, if they are in one.
  */
 export function renderSignupButtons(activity, closeDialog = async () => {}) {
-  const { signup, free_seats, mode, is_cancelled } = activity;
-  /** @type {(label: string, action: () => unknown) => unknown} */
-  const renderActionButton = (label, action) =>
+  const { signup, free_seats, mode, is_cancelled, is_leader, remainingDates, hasSeriesButton } = activity;
+  /**
+   * @param {string} label
+   * @param {() => unknown} action
+   */
+  const renderButton = (label, action) =>
     button(label, () => closeDialog().then(action), { ariaContext: titleWithDay(activity) });
-  if (is_cancelled || (activity.is_leader && !signup)) return nothing;
-  if (signup) return renderActionButton(t("own_activities.cancel"), () => cancel(activity, signup.id));
+
+  if (is_cancelled) return nothing;
+  if (signup) return renderButton(t("own_activities.cancel"), () => cancelSignup(activity, signup.id));
+  if (is_leader) return nothing; // The leader attends without signing up.
+
   // A hybrid activity without free seats can still be attended remotely.
   const isFull = free_seats === 0 && mode !== "hybrid";
-  const thisDate = renderActionButton(t(isFull ? "own_activities.wait" : "own_activities.come"), () =>
-    signUp(activity),
-  );
-  const freeDates = activity.remainingDates.filter((date) => !date.signup);
-  if (!activity.isFirstFree || freeDates.length < 2) return thisDate;
-  const seriesLabel = t("own_activities.come_to_series", { count: activity.remainingDates.length });
-  return [thisDate, renderActionButton(seriesLabel, () => signUp(activity, true))];
+  const oneDateLabel = t(isFull ? "own_activities.wait" : "own_activities.come");
+  const oneDateButton = renderButton(oneDateLabel, () => signUp(activity, signUpForOneDate));
+  const datesWithoutSignup = remainingDates.filter((date) => !date.signup);
+  if (!hasSeriesButton || datesWithoutSignup.length < 2) return oneDateButton;
+
+  // The label counts all remaining dates, since the member will then be signed up for them all.
+  const seriesLabel = t("own_activities.come_to_series", { count: remainingDates.length });
+  return [oneDateButton, renderButton(seriesLabel, () => signUp(activity, signUpForRemainingDates))];
 }

@@ -1,4 +1,10 @@
-/** A member changes their e-mail address: the new address, and then the code that is mailed there. */
+/**
+ * The two dialogs in which a member changes their e-mail address. In the first they enter the new address, to which the
+ * server mails a code. In the second they enter that code, and only then does the address change.
+ *
+ * The same dialogs confirm the member's present address, if mail to it has come back undelivered (`email_bounced`).
+ * The server stops most mail to such an address, until a code proves that it works.
+ */
 
 /** @import { Session } from "../../types.js" */
 /** @import { ErrorFormatter } from "../../ui/errors.js" */
@@ -15,81 +21,126 @@ import { mailNotice, PASTED_ADDRESS } from "../../ui/mailed_code.js";
 import { rerender } from "../../ui/render.js";
 import { t } from "./texts/index.js";
 
+/** @typedef {Membership["MeResponse"]} Me */
+
 /** @type {ErrorFormatter} */
-function explain({ code }) {
+function formatAddressError({ code }) {
+  // The new address would make the member a duplicate of another record.
   if (code === "person_registered") return t("me.duplicate");
-  return code === "member_holds_role" ? t("me.needs_passkey") : undefined;
+  // A member who holds a role cannot change their address unless they have signed in with a passkey.
+  if (code === "member_holds_role") return t("me.needs_passkey");
+  return undefined;
+}
+
+/** @param {string} email */
+async function requestCode(email) {
+  try {
+    await post("/membership/me/address", { body: { email } });
+  } catch (error) {
+    const hasAskedTooOften = error instanceof ServiceUnavailableError && error.isRateLimited;
+    // No field is named `limit`, so the form shows this message at its top.
+    if (hasAskedTooOften) throw new ValidationError({ limit: t("me.address_limit") });
+    throw error;
+  }
 }
 
 /**
- * @param {unknown} error
- * @returns {never}
+ * Starts to check whether an outage or the mail quota delays the code, in which case `mailNotice` says so.
+ *
+ * @param {Me} me
  */
-function explainLimit(error) {
-  throw error instanceof ServiceUnavailableError && error.isRateLimited
-    ? new ValidationError({ limit: t("me.address_limit") })
-    : error;
+function watchForDelayedCode(me) {
+  // A member who joined through the public form is a newcomer until the party has verified them (`confirmed_at`).
+  // Their codes have a lower priority, so they can be delayed while other members' codes are not.
+  const purpose = me.confirmed_at ? "address" : "newcomer_address";
+  watchMail(purpose, rerender);
 }
 
 /**
- * Without `email`, the code was asked for earlier. The code may be for the present address, if that is flagged.
- * `linked` is the code in the mail's link, which is filled in but not sent.
- * @type {(session: Session, me: Membership["MeResponse"], email?: string, linked?: string) => unknown}
+ * Opens the sign-in page, which leads back to the member's details.
+ *
+ * @returns {Promise<never>} Never resolves, so that the form stays busy until the browser has left the page.
  */
-export function askForCode({ method }, me, email, linked) {
-  if (email) watchMail(me.confirmed_at ? "address" : "newcomer_address", rerender);
-  // A session that a mailed code opened ends with the address that the code went to.
-  const endsSession = method === "code";
-  const isChange = !me.email_bounced || (email ?? me.email) !== me.email;
-  const options = {
-    value: linked,
+async function signInAgain() {
+  await forgetSession();
+  location.replace("/start?next=%2Fme%2Fdetails");
+  return new Promise(() => {});
+}
+
+/**
+ * Opens the second dialog, in which the member enters the mailed code.
+ *
+ * @param {Session} session
+ * @param {Me} me
+ * @param {object} options
+ * @param {string | undefined} [options.sentTo] The address to which a code has just been sent. It is undefined if the
+ *   member has a code from earlier.
+ * @param {string | undefined} [options.codeFromLink] The code in the mail's link. It is filled in, but not submitted.
+ */
+export function openCodeDialog(session, me, { sentTo, codeFromLink }) {
+  if (sentTo) watchForDelayedCode(me);
+  // With a code from earlier we don't know its address, and assume that it is the present one if that has bounced.
+  const isForPresentAddress = sentTo === undefined || sentTo === me.email;
+  const confirmsBouncedAddress = me.email_bounced && isForPresentAddress;
+  // If the member signed in with a code that was mailed to the old address, changing the address ends that session.
+  const changeEndsSession = session.method === "code";
+  const warnsOfSignOut = changeEndsSession && !confirmsBouncedAddress;
+  const codeOptions = {
+    value: codeFromLink,
     autocomplete: "one-time-code",
     inputMode: "numeric",
     errorMessage: t("mailed_code.wrong"),
   };
   return openFormDialog({
-    title: t(isChange ? "me.confirm_address" : "me.confirm_own_address"),
-    submitLabel: t(isChange ? "me.change_address" : "me.confirm_own_address"),
-    fields: (
-      fields,
-    ) => html`${email ? mailNotice(t("me.code_sent", { email })) : html`<p>${t("mailed_code.about")}</p>`}
-      ${endsSession && isChange ? html`<p>${t("me.sign_in_again")}</p>` : nothing}${fields.input("code", t("me.code"), options)}`,
-    formatError: explain,
-    save: async (values) => {
-      const body = { code: values.text("code").replace(/\D/g, "") };
-      const confirmed = await post("/membership/me/address/confirm", { body });
-      if (confirmed.email === me.email) return { successMessage: t("me.address_confirmed") };
-      if (!endsSession) return { successMessage: t("me.address_changed") };
-      await forgetSession();
-      location.replace("/start?next=%2Fme%2Fdetails");
-      return new Promise(() => {});
+    title: t(confirmsBouncedAddress ? "me.confirm_own_address" : "me.confirm_address"),
+    submitLabel: t(confirmsBouncedAddress ? "me.confirm_own_address" : "me.change_address"),
+    fields(fields) {
+      const introduction = sentTo
+        ? mailNotice(t("me.code_sent", { email: sentTo }))
+        : html`<p>${t("mailed_code.about")}</p>`;
+      const warning = warnsOfSignOut ? html`<p>${t("me.sign_in_again")}</p>` : nothing;
+      return html`${introduction}
+      ${warning}${fields.input("code", t("me.code"), codeOptions)}`;
+    },
+    formatError: formatAddressError,
+    async save(values) {
+      const digits = values.text("code").replace(/\D/g, "");
+      const saved = await post("/membership/me/address/confirm", { body: { code: digits } });
+      if (saved.email === me.email) return { successMessage: t("me.address_confirmed") };
+      if (changeEndsSession) return signInAgain();
+      return { successMessage: t("me.address_changed") };
     },
   });
 }
 
 /**
- * With `flagged`, the form offers to confirm that address, in which the member may also find a typing error.
- * @type {(session: Session, me: Membership["MeResponse"], flagged?: string) => Promise<void>}
+ * Opens the first dialog, in which the member enters an e-mail address, and then the second.
+ *
+ * @param {Session} session
+ * @param {Me} me
+ * @param {string} [bouncedEmail] Is filled in, so that the member can confirm it, or correct a typing error in it.
  */
-export async function changeAddress(session, me, flagged) {
-  let email = "";
-  const options = { ...PASTED_ADDRESS, hint: t("me.address_hint"), errorMessage: t("me.address_invalid") };
+export async function changeEmailAddress(session, me, bouncedEmail) {
+  /** @type {string | undefined} */
+  let sentTo;
+  const emailOptions = { ...PASTED_ADDRESS, errorMessage: t("me.address_invalid") };
   const form = new Form({
     submitLabel: t("me.send_code"),
     fields: (fields) =>
-      flagged
-        ? fields.input("email", t("me.email"), { ...options, hint: t("me.flagged_hint"), value: flagged })
-        : fields.input("email", t("me.new_address"), options),
-    formatError: explain,
-    save: async (values) => {
-      await post("/membership/me/address", { body: { email: values.text("email") } }).catch(explainLimit);
-      email = values.text("email");
+      bouncedEmail
+        ? fields.input("email", t("me.email"), { ...emailOptions, hint: t("me.flagged_hint"), value: bouncedEmail })
+        : fields.input("email", t("me.new_address"), { ...emailOptions, hint: t("me.address_hint") }),
+    formatError: formatAddressError,
+    async save(values) {
+      const email = values.text("email");
+      await requestCode(email);
+      sentTo = email;
     },
   });
-  const hasCode = await openDialog(
-    t(flagged ? "me.confirm_own_address" : "me.change_address"),
+  const hasCodeFromEarlier = await openDialog(
+    t(bouncedEmail ? "me.confirm_own_address" : "me.change_address"),
     (close) => html`${form.render(close)}
       <div>${button(t("mailed_code.have"), () => close(true), { variant: "tertiary" })}</div>`,
   );
-  if (email || hasCode) await askForCode(session, me, email || undefined);
+  if (sentTo || hasCodeFromEarlier) await openCodeDialog(session, me, { sentTo });
 }

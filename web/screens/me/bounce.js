@@ -3,7 +3,7 @@
 /** @import { Session } from "../../types.js" */
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
-import { changeAddress } from "./address.js";
+import { changeEmailAddress } from "./address.js";
 import { t } from "./texts/index.js";
 
 /** @type {(me: Membership["MeResponse"] | undefined, session: Session) => unknown} */
@@ -13,7 +13,7 @@ export function renderBounceNotice(me, session) {
   return html`<div class="ds-alert" data-color="warning"><div class="stack">
     <p>${t("me.bounced", { email })}</p>
     <div class="buttons">
-      ${button(t("me.address_works"), () => changeAddress(session, me, email))}
-      ${button(t("me.other_address"), () => changeAddress(session, me))}
+      ${button(t("me.address_works"), () => changeEmailAddress(session, me, email))}
+      ${button(t("me.other_address"), () => changeEmailAddress(session, me))}
     </div></div></div>`;
 }

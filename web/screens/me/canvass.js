@@ -11,7 +11,7 @@ import { t } from "./texts/index.js";
 /** @typedef {Access["OwnCanvass"]} Canvass */
 
 /** @type {ErrorFormatter} */
-const explain = ({ code }) => (code === "not_found" ? t("refusal.canvass_link_ended") : undefined);
+const formatCanvassError = ({ code }) => (code === "not_found" ? t("refusal.canvass_link_ended") : undefined);
 
 /**
  * Opens the volunteer's page, unless the reports of an earlier canvass are in the way.
@@ -28,7 +28,7 @@ async function join({ link_id }) {
     const open = (/** @type {string} */ device_id) =>
       post("/access/me/canvasses/join", { body: { link_id, device_id } });
     obstacle = (await enterCanvass(open, last)).text;
-  }, explain);
+  }, formatCanvassError);
   if (obstacle) showErrorToast(obstacle);
 }
 

@@ -67,7 +67,7 @@ export function createContactsCard() {
   const visibility = loadVisibility();
   const contacts = loadContacts();
   /** @param {NonNullable<typeof contacts.value>} value */
-  function view({ me, people, address }) {
+  function renderContacts({ me, people, address }) {
     const entries = [...people.map(personRow), ...(address.email ? [addressRow(address)] : [])];
     const hidesOwnDetails = visibility.value && !visibility.value.shows_phone && !visibility.value.shows_email;
     if (!entries.length) return emptyState(t("me.contacts.none"));
@@ -76,7 +76,7 @@ export function createContactsCard() {
     const reminder = hidesOwnDetails ? renderVisibilityReminder(people, me.name) : nothing;
     return html`${itemList(entries)}${canReachSomebody ? nothing : comeInstead}${reminder}`;
   }
-  return () => card({ title: t("me.contacts.title") }, renderResource(contacts, view));
+  return () => card({ title: t("me.contacts.title") }, renderResource(contacts, renderContacts));
 }
 
 /** One row for the first page: the mentor, or else the first contact who can be reached, or the unit's address. */
@@ -117,7 +117,7 @@ export function createVisibilityCard() {
   /** @param {Membership["Visibility"]} body */
   const save = (body) => put("/membership/me/visibility", { body });
   /** @param {Membership["Visibility"]} stored */
-  const view = (stored) =>
+  const renderSwitches = (stored) =>
     switches(
       DETAILS.map((name) => ({
         id: name,
@@ -134,6 +134,6 @@ export function createVisibilityCard() {
   return () =>
     renderFoldedCard(
       t("me.visibility.title"),
-      html`<p>${t("me.visibility.about")}</p>${renderResource(visibility, view)}`,
+      html`<p>${t("me.visibility.about")}</p>${renderResource(visibility, renderSwitches)}`,
     );
 }

@@ -43,7 +43,7 @@ export function createConversationsCard(own) {
   const campaigns = createResource(() => get("/campaign/me/campaigns", {}));
   const renderList = createShortList(2);
   /** @param {Report[]} all */
-  function view(all) {
+  function renderConversations(all) {
     if (!all.length) return html`<p class="soft">${t("own_conversations.none")}</p>`;
     const ofYear = all.filter((report) => report.held_on.startsWith(String(thisYear())));
     const count = ofYear.reduce((sum, report) => sum + report.count, 0);
@@ -57,6 +57,6 @@ export function createConversationsCard(own) {
   return () =>
     card(
       { title: t("own_conversations.title") },
-      html`${renderOwnReportButton(own)}${renderResource(canvasses, renderWays)}${renderResource(reports, view)}`,
+      html`${renderOwnReportButton(own)}${renderResource(canvasses, renderWays)}${renderResource(reports, renderConversations)}`,
     );
 }

@@ -1,7 +1,7 @@
 /** A member's courses: their seats, the sessions that they can enrol in, and what they have completed. */
 
 import { get, post } from "../../api/client.js";
-import { besideDate } from "../../features/courses/words.js";
+import { describeWithoutDate } from "../../features/courses/words.js";
 import { formatDay } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
 import { icon } from "../../ui/icon.js";
@@ -93,7 +93,7 @@ function renderFoldedDescription({ description }) {
 const sessionRow = (session, all) => ({
   leading: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
   title: session.title,
-  description: html`${besideDate(session)}
+  description: html`${describeWithoutDate(session)}
     ${renderStateLine(session)}
     ${renderFoldedDescription(session)}`,
   trailing: renderSessionActions(session, all),
@@ -111,7 +111,7 @@ export function createOwnCoursesCard() {
   const renderComing = createShortList(SHOWN_AT_FIRST);
   const renderTaken = createShortList(SHOWN_AT_FIRST);
   /** @param {Training["OwnCoursesResponse"]} response */
-  const view = ({ sessions, completed }) => {
+  const renderCourses = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
     const sessionRows = ownFirst.map((session) => sessionRow(session, sessions));
     const sessionList = sessions.length
@@ -120,5 +120,5 @@ export function createOwnCoursesCard() {
     return html`${sessionList}
       ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${renderTaken(completed.map(completionRow))}` : nothing}`;
   };
-  return () => card({ title: t("person.courses") }, renderResource(courses, view));
+  return () => card({ title: t("person.courses") }, renderResource(courses, renderCourses));
 }

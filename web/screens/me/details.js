@@ -1,6 +1,17 @@
-/** A member's own details, and the form that changes them. */
+/**
+ * The card that shows a member their own record. It has three buttons, which change:
+ *
+ * - the contact details, together with the member's interests and competences. Those two are lists of words, which the
+ *   member picks from the party's `Vocabulary`;
+ * - the e-mail address, which needs a mailed code, and has its dialogs in address.js;
+ * - the background, which is the date of birth, the gender and, if the party records it, the trade union.
+ *
+ * A new postal address does not move the member to another branch. If they enter a new town, `TransferOffer` therefore
+ * shows how to ask for such a transfer.
+ */
 
 /** @import { Session } from "../../types.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 import { get, patch } from "../../api/client.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
@@ -17,136 +28,206 @@ import { button, card, descriptionList } from "../../ui/layout.js";
 import { noticeLink } from "../../ui/privacy_notice.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { getHashParam, readQuery } from "../../ui/url.js";
-import { askForCode, changeAddress } from "./address.js";
+import { changeEmailAddress, openCodeDialog } from "./address.js";
 import { renderBounceNotice } from "./bounce.js";
 import { t } from "./texts/index.js";
 import { TransferOffer } from "./transfer.js";
 
+/** @typedef {Membership["MeResponse"]} Me */
+/** @typedef {Membership["MePatch"]} Changes */
+
 const backgroundTitle = () => t(isInUse("union") ? "background.change" : "background.change_without_union");
 
-/** @typedef {Membership["MeResponse"]} Me */
-
-/** @param {Membership["MePatch"]} body */
-const send = (body) => patch("/membership/me", { body });
+/** @param {Changes} body */
+const patchMe = (body) => patch("/membership/me", { body });
 
 /**
- * @param {Membership["MePatch"]} changes
- * @param {Membership["MePatch"]} earlier
+ * @param {Changes} changes
+ * @param {Changes} earlier What the changed fields were, for the undo.
  */
-async function save(changes, earlier) {
+async function saveChanges(changes, earlier) {
   if (!Object.keys(changes).length) return;
-  await send(changes);
-  return { successMessage: t("me.saved"), undo: () => send(earlier) };
+  await patchMe(changes);
+  return { successMessage: t("me.saved"), undo: () => patchMe(earlier) };
 }
 
-/** @type {(me: Me, vocabulary: Vocabulary, transfer: TransferOffer) => unknown} */
-function change(me, vocabulary, transfer) {
-  const { street, postal_code, city, country, interests, competences } = me;
-  const phone = me.phone && formatPhone(me.phone);
-  const language = knownLanguage(me.language);
+/**
+ * Returns the saved contact details, as the form shows them.
+ *
+ * @param {Me} me
+ */
+const contactDetailsOf = (me) => ({
+  phone: me.phone && formatPhone(me.phone),
+  street: me.street,
+  postal_code: me.postal_code,
+  city: me.city,
+  country: me.country,
+  language: knownLanguage(me.language),
+  interests: me.interests,
+  competences: me.competences,
+});
+
+/** @typedef {ReturnType<typeof contactDetailsOf>} ContactDetails */
+
+/**
+ * @param {Fields} fields
+ * @param {ContactDetails} saved
+ * @param {Vocabulary} vocabulary
+ */
+function renderContactFields(fields, saved, vocabulary) {
   const optional = { isOptional: true, maxLength: 200 };
-  const phoneLook = {
+  const phoneOptions = {
+    ...optional,
+    value: saved.phone,
     type: "tel",
     autocomplete: "tel",
     errorMessage: t("members.invalid.phone", { example: programme.phones.example }),
   };
-  const codeLook = { autocomplete: "postal-code", errorMessage: t("person.postal_code_invalid") };
+  const streetOptions = { ...optional, value: saved.street, autocomplete: "street-address" };
+  const postalCodeOptions = {
+    ...optional,
+    value: saved.postal_code,
+    autocomplete: "postal-code",
+    errorMessage: t("person.postal_code_invalid"),
+  };
+  const cityOptions = { ...optional, value: saved.city, autocomplete: "address-level2" };
+  return html`
+      ${fields.input("phone", t("me.phone"), phoneOptions)}
+      ${fields.input("street", t("person.street"), streetOptions)}
+      <div class="columns">
+        ${fields.input("postal_code", t("person.postal_code"), postalCodeOptions)}
+        ${fields.input("city", t("person.city"), cityOptions)}
+      </div>
+      ${countryField(fields, saved.country)}
+      ${languageField(fields, t("me.mail_language"), { value: saved.language })}
+      ${vocabulary.field(fields, "interests", saved.interests)}
+      ${vocabulary.field(fields, "competences", saved.competences)}`;
+}
+
+/**
+ * @param {Values} values
+ * @param {ContactDetails} saved
+ * @returns {ContactDetails}
+ */
+const readContactDetails = (values, saved) => ({
+  phone: values.optional("phone"),
+  street: values.optional("street"),
+  postal_code: values.optional("postal_code"),
+  city: values.optional("city"),
+  country: values.optional("country"),
+  language: knownLanguage(values.optional("language")),
+  // `wordsAfter` puts the checked words in their saved order, since another order would look like a change.
+  interests: wordsAfter(saved.interests, values.all("interests")),
+  competences: wordsAfter(saved.competences, values.all("competences")),
+});
+
+/**
+ * @param {Me} me
+ * @param {Vocabulary} vocabulary
+ * @param {TransferOffer} transferOffer
+ */
+function changeContactDetails(me, vocabulary, transferOffer) {
+  const saved = contactDetailsOf(me);
   return openFormDialog({
     title: t("me.change_details"),
-    fields: (fields) => html`
-      ${fields.input("phone", t("me.phone"), { ...optional, ...phoneLook, value: phone })}
-      ${fields.input("street", t("person.street"), { ...optional, autocomplete: "street-address", value: street })}
-      <div class="columns">
-        ${fields.input("postal_code", t("person.postal_code"), { ...optional, ...codeLook, value: postal_code })}
-        ${fields.input("city", t("person.city"), { ...optional, autocomplete: "address-level2", value: city })}
-      </div>
-      ${countryField(fields, country)}
-      ${languageField(fields, t("me.mail_language"), { value: language })}
-      ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
+    fields: (fields) => renderContactFields(fields, saved, vocabulary),
+    // "person_registered" means that the change would make the member a duplicate of another record.
     formatError: ({ code }) => (code === "person_registered" ? t("me.duplicate") : undefined),
-    save: async (values) => {
-      const { changes, earlier } = diffValues(
-        { phone, street, postal_code, city, country, language, interests, competences },
-        {
-          phone: values.optional("phone"),
-          street: values.optional("street"),
-          postal_code: values.optional("postal_code"),
-          city: values.optional("city"),
-          country: values.optional("country"),
-          language: knownLanguage(values.optional("language")),
-          interests: wordsAfter(interests, values.all("interests")),
-          competences: wordsAfter(competences, values.all("competences")),
-        },
-      );
-      const outcome = await save(changes, earlier);
-      transfer.consider(me, changes);
-      return outcome;
+    async save(values) {
+      const { changes, earlier } = diffValues(saved, readContactDetails(values, saved));
+      const result = await saveChanges(changes, earlier);
+      transferOffer.showIfMoved(me, changes);
+      return result;
     },
   });
 }
 
-/** @type {(error: unknown, unit: string) => Promise<never>} */
-async function explainMinimumAge(error, unit) {
-  if (!hasErrorCode(error, "too_young")) throw error;
-  const email = (await fetchContactAddress(unit).catch(() => null))?.email;
-  const way = email ? t("me.too_young_write", { email }) : t("me.too_young_ask");
-  throw new ValidationError({ birth_date: `${t("me.too_young", { age: programme.minimum_age })} ${way}` });
+/**
+ * Returns the error for a date of birth that makes the member too young. It says how to contact their unit.
+ *
+ * @param {string} unitCode
+ */
+async function buildTooYoungError(unitCode) {
+  const contact = await fetchContactAddress(unitCode).catch(() => null);
+  const email = contact?.email;
+  const rule = t("me.too_young", { age: programme.minimum_age });
+  const advice = email ? t("me.too_young_write", { email }) : t("me.too_young_ask");
+  return new ValidationError({ birth_date: `${rule} ${advice}` });
 }
 
 /** @param {Me} me */
 const changeBackground = (me) =>
   openFormDialog({
     title: backgroundTitle(),
-    fields: (fields) =>
-      html`<p>${t("background.about")}</p>${renderBackgroundFields(fields, me, t("background.own_consent"))}${noticeLink()}`,
-    save: (values) => {
+    fields(fields) {
+      const backgroundFields = renderBackgroundFields(fields, me, t("background.own_consent"));
+      return html`<p>${t("background.about")}</p>${backgroundFields}${noticeLink()}`;
+    },
+    async save(values) {
       const { changes, earlier } = diffValues(me, backgroundIn(values, me));
-      return save(changes, earlier).catch((error) => explainMinimumAge(error, me.unit));
+      try {
+        return await saveChanges(changes, earlier);
+      } catch (error) {
+        if (hasErrorCode(error, "too_young")) throw await buildTooYoungError(me.unit);
+        throw error;
+      }
     },
   });
 
-/** @type {(me: Me, vocabulary: Vocabulary, session: Session, transfer: TransferOffer) => unknown} */
-function view(me, vocabulary, session, transfer) {
-  const address = addressLines(me).join("\n");
-  return html`
-    ${renderBounceNotice(me, session)}${transfer.render(me)}
-    ${descriptionList([
-      [t("me.name"), me.name],
-      [t("me.email"), me.email],
-      [t("me.phone"), me.phone && formatPhone(me.phone)],
-      [t("person.address"), address && html`<span class="prose">${address}</span>`],
-      ...backgroundFacts(me),
-      [t("me.unit"), me.unit_name],
-      [t("me.joined"), me.joined_on ? formatDay(me.joined_on) : t("person.unknown")],
-      [t("calls.fee"), me.paid_until && t("person.paid", { day: formatDay(me.paid_until) })],
-      vocabulary.fact("interests", me.interests),
-      vocabulary.fact("competences", me.competences),
-    ])}
-    <div class="buttons">
-      ${button(t("me.change_details"), () => change(me, vocabulary, transfer), { icon: "pencil" })}
-      ${button(t("me.change_address"), () => changeAddress(session, me), { icon: "mail" })}
-      ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
-    </div>
-    <p class="soft">${t("me.correct")}</p>`;
+/**
+ * @param {Me} me
+ * @param {Vocabulary} vocabulary
+ */
+function renderFacts(me, vocabulary) {
+  const postalAddress = addressLines(me).join("\n");
+  return descriptionList([
+    [t("me.name"), me.name],
+    [t("me.email"), me.email],
+    [t("me.phone"), me.phone && formatPhone(me.phone)],
+    [t("person.address"), postalAddress && html`<span class="prose">${postalAddress}</span>`],
+    ...backgroundFacts(me),
+    [t("me.unit"), me.unit_name],
+    [t("me.joined"), me.joined_on ? formatDay(me.joined_on) : t("person.unknown")],
+    [t("calls.fee"), me.paid_until && t("person.paid", { day: formatDay(me.paid_until) })],
+    vocabulary.fact("interests", me.interests),
+    vocabulary.fact("competences", me.competences),
+  ]);
+}
+
+/**
+ * The mail that confirms a new e-mail address links to this page, with "?code" as a flag. The code itself is in the
+ * URL's fragment, as `address_code`, because a fragment reaches no server's log.
+ *
+ * @param {Session} session
+ * @param {Me} me
+ */
+function askForCodeIfLinked(session, me) {
+  if (!readQuery().has("code")) return;
+  const codeFromLink = getHashParam("address_code") ?? undefined;
+  history.replaceState(null, "", location.pathname); // So that the dialog opens only once.
+  openCodeDialog(session, me, { codeFromLink });
 }
 
 /** @param {Session} session */
 export function createDetailsCard(session) {
-  const own = createResource(async () => {
+  const meResource = createResource(async () => {
     const me = await get("/membership/me", {});
-    // The mail with a code for a new address links here.
-    if (readQuery().has("code")) {
-      const code = getHashParam("address_code") ?? undefined;
-      history.replaceState(null, "", location.pathname);
-      askForCode(session, me, undefined, code);
-    }
+    askForCodeIfLinked(session, me); // The dialog needs `me`, so it cannot open earlier.
     return me;
   });
   const vocabulary = new Vocabulary("/membership/me/vocabulary");
-  const transfer = new TransferOffer();
-  return () =>
-    card(
-      { title: t("me.contact") },
-      renderResource(own, (me) => view(me, vocabulary, session, transfer)),
-    );
+  const transferOffer = new TransferOffer();
+
+  /** @param {Me} me */
+  const renderDetails = (me) => html`
+    ${renderBounceNotice(me, session)}${transferOffer.render(me)}
+    ${renderFacts(me, vocabulary)}
+    <div class="buttons">
+      ${button(t("me.change_details"), () => changeContactDetails(me, vocabulary, transferOffer), { icon: "pencil" })}
+      ${button(t("me.change_address"), () => changeEmailAddress(session, me), { icon: "mail" })}
+      ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
+    </div>
+    <p class="soft">${t("me.correct")}</p>`;
+
+  return () => card({ title: t("me.contact") }, renderResource(meResource, renderDetails));
 }

@@ -34,7 +34,7 @@ const loadActivities = () =>
   );
 
 /** Returns the function that gives the first page's row for sharing: the newest petition, or else joining. */
-export function askFriendRow() {
+export function createShareRowBuilder() {
   const renderShare = createPersonalLinkView();
   const petitions = loadPetitions();
   return () => {

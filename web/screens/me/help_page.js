@@ -14,13 +14,15 @@ import { renderUnconfirmedNotice } from "./unconfirmed.js";
 
 /** @type {Screen} */
 export default function help() {
-  const own = createResource(() => get("/membership/me", {}));
+  const meResource = createResource(() => get("/membership/me", {}));
   const renderFriends = createFriendsCard();
-  const first = [createConversationsCard(own), createTasksCard()];
+  const first = [createConversationsCard(meResource), createTasksCard()];
   const second = [createHostingCard(), renderFriends];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },
-      own.value?.confirmed_at === null ? [renderUnconfirmedNotice(), renderFriends()] : renderColumns(first, second),
+      meResource.value?.confirmed_at === null
+        ? [renderUnconfirmedNotice(), renderFriends()]
+        : renderColumns(first, second),
     );
 }

@@ -24,27 +24,27 @@ const MIN_DAYS_AHEAD = 7;
 function renderTimeFields(fields) {
   const min = addDays(today(), MIN_DAYS_AHEAD);
   const max = addDays(today(), 365);
-  const day = { type: "date", min, max, hint: t("hosting.day_hint"), errorMessage: t("hosting.day_hint") };
+  const dayOptions = { type: "date", min, max, hint: t("hosting.day_hint"), errorMessage: t("hosting.day_hint") };
   const hours = fields.hours(
     ["from", t("activities.from"), { value: "14:00" }],
     ["ends_at", t("activities.to"), { value: "15:00", errorMessage: t("hosting.invalid_end") }],
   );
-  return html`${fields.input("starts_at", t("activities.day"), day)}${hours}`;
+  return html`${fields.input("starts_at", t("activities.day"), dayOptions)}${hours}`;
 }
 
 /** @type {(fields: Fields, isOnline: boolean) => unknown} */
 function renderPlaceField(fields, isOnline) {
-  const link = {
+  const linkOptions = {
     type: "url",
     maxLength: 500,
     hint: t("hosting.link_hint"),
     errorMessage: t("activities.invalid_link"),
   };
-  const place = { maxLength: 200, hint: t("hosting.place_hint"), errorMessage: t("activities.impersonal") };
+  const placeOptions = { maxLength: 200, hint: t("hosting.place_hint"), errorMessage: t("activities.impersonal") };
   // Each field has its own `html` literal. Otherwise lit-html would reuse the input, with the text typed into it.
   return isOnline
-    ? html`${fields.input("link", t("activities.link"), link)}`
-    : html`${fields.input("place", t("activities.place"), place)}`;
+    ? html`${fields.input("link", t("activities.link"), linkOptions)}`
+    : html`${fields.input("place", t("activities.place"), placeOptions)}`;
 }
 
 /** @type {Screen} */
@@ -96,10 +96,11 @@ export default function hostPage() {
     },
   });
   const back = { label: t("me.help"), href: "/me/help" };
-  const view = () => html`<div class="host stack">${form.render()}<p class="soft">${t("hosting.by_mail")}</p></div>`;
+  const renderForm = () =>
+    html`<div class="host stack">${form.render()}<p class="soft">${t("hosting.by_mail")}</p></div>`;
   return () =>
     page(
       { title: t("hosting.title"), back },
-      renderResource(hosting, ({ templates }) => (templates.length ? view() : emptyState(t("hosting.none")))),
+      renderResource(hosting, ({ templates }) => (templates.length ? renderForm() : emptyState(t("hosting.none")))),
     );
 }

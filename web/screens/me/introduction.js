@@ -16,10 +16,12 @@ export const loadIntroduction = () => createResource(() => get("/training/me/int
 
 /** A card that links to the introduction, if it is open to the member or they have completed it. */
 export function createIntroductionCard() {
-  const own = programme.obligations.digital_introduction && loadIntroduction();
+  const introduction = programme.obligations.digital_introduction && loadIntroduction();
   const link = html`<p><a href="/me/introduction">${t("me.read_introduction")}</a></p>`;
   return () =>
-    own?.value?.is_open || own?.value?.completed_on ? card({ title: t("me.introduction") }, link) : nothing;
+    introduction?.value?.is_open || introduction?.value?.completed_on
+      ? card({ title: t("me.introduction") }, link)
+      : nothing;
 }
 
 /** @param {boolean} isCompleted */
@@ -35,18 +37,19 @@ function renderEnding({ completed_on: day, is_open: isOpen }) {
   if (day)
     return html`<p class="ds-alert" data-color="success">${t("me.introduction_done", { day: formatDay(day) })}</p>
       <div class="main-action">${button(t("me.to_next_step"), "/me", { variant: "primary" })}</div>`;
-  const done = () => runMutation(complete);
-  const action = button(t("me.introduction_complete"), done, { variant: "primary", icon: "check" });
+  const finish = () => runMutation(complete);
+  const action = button(t("me.introduction_complete"), finish, { variant: "primary", icon: "check" });
   return isOpen ? html`<div class="main-action">${action}</div>` : nothing;
 }
 
 /** @type {Screen} */
 export default function introduction() {
-  const own = loadIntroduction();
-  const view = () => renderResource(own, (value) => html`${article(translate(value.texts))}${renderEnding(value)}`);
+  const introduction = loadIntroduction();
+  const renderContent = () =>
+    renderResource(introduction, (value) => html`${article(translate(value.texts))}${renderEnding(value)}`);
   return () =>
     page(
       { title: t("me.introduction"), back: { label: t("me.home"), href: "/me" } },
-      html`<div class="reading">${card({}, view())}</div>`,
+      html`<div class="reading">${card({}, renderContent())}</div>`,
     );
 }

@@ -24,7 +24,7 @@ export const fetchLedActivities = () => getAll("/campaign/me/led-activities", {}
  * Whether the leader can check who came. `has_sheet` is true while they may see the participants' names.
  * @param {Activity} activity
  */
-export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
+export const canRecordAttendance = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
 
 export const renderGuideLink = () =>
   programme.guides.includes("activity_leader")
@@ -41,7 +41,7 @@ export const postAnswer = async ({ id }, answer) => {
 };
 
 /** @type {ErrorFormatter} */
-export const explain = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);
+export const formatLeadingError = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);
 
 /** @type {(activity: Activity, dates?: Activity[]) => unknown} */
 export function renderActivityFacts(activity, dates = [activity]) {
@@ -71,10 +71,10 @@ export function openAnswerDialog(activity, dates = [activity]) {
     runMutation(async () => {
       await postAnswer(activity, { accepts: false, series });
       return { successMessage: t("leading.declined"), href: `/me/activities/${activity.id}` };
-    }, explain);
+    }, formatLeadingError);
   const form = new Form({
     submitLabel: t("leading.accept"),
-    formatError: explain,
+    formatError: formatLeadingError,
     fields: (fields) => html`${renderActivityFacts(activity, dates)}<p>${t("leading.accept_about")}</p>
       ${activity.open ? fields.checkbox("is_public", t("leading.public"), { hint: t("leading.public_about") }) : nothing}`,
     async save(values) {
@@ -109,7 +109,7 @@ function renderEntry(dates) {
 /** @param {Activity} activity */
 function linkLabel(activity) {
   if (activity.status === "held") return t("leading.correct");
-  return t(canTick(activity) ? "leading.tick" : "leading.see");
+  return t(canRecordAttendance(activity) ? "leading.tick" : "leading.see");
 }
 
 /**

@@ -15,7 +15,7 @@ import { t } from "./texts/index.js";
 const origin = ({ unit_name, due_at }) => `${unit_name} · ${formatDate(due_at, { dateStyle: "long" })}`;
 
 /** @param {Mailing} mailing */
-function read(mailing) {
+function openMailing(mailing) {
   const text = elementsOf(mailing.html);
   const files = mailing.file_names.join(", ");
   return openDialog(
@@ -32,13 +32,13 @@ function read(mailing) {
 const row = (mailing) => ({
   title: mailing.subject,
   description: origin(mailing),
-  trailing: button(t("me.news.read"), () => read(mailing), { ariaContext: mailing.subject }),
+  trailing: button(t("me.news.read"), () => openMailing(mailing), { ariaContext: mailing.subject }),
 });
 
 export function createNewsCard() {
   const news = createResource(async () => (await get("/mail/me/mailings", {})).items);
   /** @param {Mailing[]} all */
-  const view = (all) => itemList(all.map(row));
+  const renderList = (all) => itemList(all.map(row));
   return () =>
-    news.error || news.value?.length ? card({ title: t("me.news.title") }, renderResource(news, view)) : nothing;
+    news.error || news.value?.length ? card({ title: t("me.news.title") }, renderResource(news, renderList)) : nothing;
 }

@@ -28,7 +28,7 @@ async function askToEnrol(session) {
 }
 
 /** Returns the function that gives the row, if any. A step whose service is down is left out. */
-export function nextStepRows() {
+export function createNextStepRowsBuilder() {
   const introduction = programme.obligations.digital_introduction && loadIntroduction();
   const course = loadNextCourse();
   const tasks = loadTasks();

@@ -14,9 +14,9 @@ const renderTextEntry = (text) => html`<p class="text-panel">${text}</p>
 /** @param {Campaign["OwnCampaign"]} campaign */
 export function onlineRow({ name, share_texts, arguments: points }) {
   const title = t("online.of", { name });
-  const view = () => html`${share_texts.map(renderTextEntry)}
+  const renderContent = () => html`${share_texts.map(renderTextEntry)}
     ${points.length ? html`<h3>${t("online.arguments")}</h3>` : nothing}
     ${points.map((text) => html`<p class="text-panel">${text}</p>`)}`;
-  const trailing = button(t("me.news.read"), () => openDialog(title, view), { ariaContext: name });
+  const trailing = button(t("me.news.read"), () => openDialog(title, renderContent), { ariaContext: name });
   return { leading: icon("smartphone"), title, description: t("online.ready_texts"), trailing };
 }

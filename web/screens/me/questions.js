@@ -49,7 +49,7 @@ const closedRow = (question) => ({
 });
 
 /** @param {Question[]} questions */
-function view(questions) {
+function renderQuestions(questions) {
   if (!questions.length) return card({ title: t("questions.title") }, html`<p class="soft">${t("questions.none")}</p>`);
   // A member whose answer came too late must read that where they sent it.
   const open = questions.filter(({ id, status }) => status === "open" || answerings.get(id)?.isLate());
@@ -65,5 +65,5 @@ function view(questions) {
 
 export function createQuestionsCard() {
   const questions = createResource(() => get("/campaign/me/consultations", {}));
-  return () => renderResource(questions, ({ items }) => view(items));
+  return () => renderResource(questions, ({ items }) => renderQuestions(items));
 }

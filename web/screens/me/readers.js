@@ -20,8 +20,8 @@ const translatePurpose = await loadTranslation();
 function renderReader({ reader, who }) {
   if (!reader)
     return who.startsWith("service:") ? "Samtal" : html`${t("me.system")}<small class="detail">${who}</small>`;
-  const about = [...reader.roles.map(roleName), reader.unit_name].filter(Boolean).join(", ");
-  return html`${reader.name ?? t("me.unnamed")}<small class="detail">${about}</small>`;
+  const rolesAndUnit = [...reader.roles.map(roleName), reader.unit_name].filter(Boolean).join(", ");
+  return html`${reader.name ?? t("me.unnamed")}<small class="detail">${rolesAndUnit}</small>`;
 }
 
 export function createReadersCard() {

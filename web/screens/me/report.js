@@ -28,7 +28,7 @@ const ARENAS = [
   ["phone", "phone"],
   ["member_activity", "calendar-days"],
 ];
-const ARENAS_AT_FIRST = 4;
+const INITIAL_ARENA_COUNT = 4;
 const MAX_DAYS_BACK = 14;
 const MAX_PER_DAY = 100;
 const NO_CHOICE = { value: "", label: "–" };
@@ -47,7 +47,7 @@ export function voidOwnReport(id) {
 }
 
 /** @type {(id: string, day: string, values: Values) => Promise<{count: number}>} */
-async function send(id, day, values) {
+async function sendReport(id, day, values) {
   const body = {
     id,
     arena: /** @type {Arena} */ (values.text("arena")),
@@ -104,7 +104,7 @@ function openReport(unit) {
 
   /** @param {Fields} fields */
   function renderArenaField(fields) {
-    const choices = (showsAll ? ARENAS : ARENAS.slice(0, ARENAS_AT_FIRST)).map(([value, name]) => ({
+    const choices = (showsAll ? ARENAS : ARENAS.slice(0, INITIAL_ARENA_COUNT)).map(([value, name]) => ({
       value,
       label: html`${icon(name)}${t(`own_conversations.arena.${value}`)}`,
     }));
@@ -118,8 +118,8 @@ function openReport(unit) {
 
   /** @param {Fields} fields */
   function renderDayField(fields) {
-    const days = { type: "date", value: day, min: addDays(day, -MAX_DAYS_BACK), max: day };
-    if (showsAll) return fields.input("held_on", t("own_conversations.day"), days);
+    const options = { type: "date", value: day, min: addDays(day, -MAX_DAYS_BACK), max: day };
+    if (showsAll) return fields.input("held_on", t("own_conversations.day"), options);
     const showAll = () => {
       showsAll = true;
       rerender();
@@ -128,7 +128,7 @@ function openReport(unit) {
     return button(t("own_conversations.elsewhere"), showAll, { variant: "tertiary" });
   }
 
-  const topic = { isOptional: true, hint: t("own_conversations.topic_hint") };
+  const topicFieldOptions = { isOptional: true, hint: t("own_conversations.topic_hint") };
   return openFormDialog({
     title: t("own_conversations.report"),
     submitLabel: t("own_conversations.send"),
@@ -137,10 +137,10 @@ function openReport(unit) {
     fields: (fields) => html`${renderArenaField(fields)}
       ${isOnline ? renderOnlineFields(fields, campaigns.value?.items ?? []) : nothing}
       ${renderCountField(fields)}
-      ${fields.select("topics", t("own_conversations.topic"), [NO_CHOICE, ...(topics.value ?? [])], topic)}
+      ${fields.select("topics", t("own_conversations.topic"), [NO_CHOICE, ...(topics.value ?? [])], topicFieldOptions)}
       ${renderDayField(fields)}`,
     async save(values) {
-      const { count } = await send(id, day, values);
+      const { count } = await sendReport(id, day, values);
       return { successMessage: t("own_conversations.reported", { count, unit }), undo: () => voidOwnReport(id) };
     },
   });
@@ -149,7 +149,7 @@ function openReport(unit) {
 /**
  * The button that opens the form. Only confirmed members can report, but the button also shows if the member's
  * details failed to load, because reporting works while the register is down.
- * @param {{value: Membership["MeResponse"] | undefined, error: unknown}} own
+ * @param {{value: Membership["MeResponse"] | undefined, error: unknown}} meResource
  */
 export function renderOwnReportButton({ value: me, error }, isMain = true) {
   const mayReport = me ? Boolean(me.confirmed_at) : Boolean(error);

@@ -62,13 +62,13 @@ function createOwnProposalsView() {
 
 /** @type {Screen} */
 export default function say() {
-  const own = createResource(() => get("/membership/me", {}));
+  const meResource = createResource(() => get("/membership/me", {}));
   const renderQuestions = createQuestionsCard();
   const renderProposals = createOwnProposalsView();
   return () =>
     page(
       { title: t("me.say") },
-      own.value?.confirmed_at === null
+      meResource.value?.confirmed_at === null
         ? renderUnconfirmedNotice()
         : renderColumns([renderQuestions], [renderProposals]),
     );

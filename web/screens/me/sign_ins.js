@@ -1,4 +1,11 @@
-/** A person's passkeys, and the browsers in which they are signed in. */
+/**
+ * Two cards on a member's own pages: their passkeys, and their sessions.
+ *
+ * A passkey is the credential with which an officer signs in, by fingerprint, face or screen lock. Only officers have
+ * passkeys. Other members sign in by another method, such as a mailed code.
+ *
+ * A session is one browser in which the member is signed in. They can end any session but the current one.
+ */
 
 /** @import { Session } from "../../types.js" */
 import { get, post } from "../../api/client.js";
@@ -13,78 +20,100 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { renderFoldedCard } from "./cards.js";
 import { t } from "./texts/index.js";
 
-/** @param {{device: string | null}} entry */
+/** @typedef {Access["OwnPasskey"]} Passkey */
+
+/** @param {{device: string | null}} passkeyOrSession */
 const deviceOf = ({ device }) => device ?? t("me.unknown_device");
 
 async function addPasskey() {
   const { options } = await post("/access/me/passkeys/options", { body: {} });
-  await post("/access/me/passkeys", { body: { credential: await createPasskey(options) } });
+  const credential = await createPasskey(options);
+  await post("/access/me/passkeys", { body: { credential } });
   return { successMessage: t("me.passkey_added") };
 }
 
-/** @type {(passkey: Access["OwnPasskey"], isLast: boolean) => Promise<void>} */
-function removePasskey({ id }, isLast) {
-  const message = t(isLast ? "me.remove_last_about" : "me.remove_about");
-  const remove = async () => {
+/**
+ * @param {Passkey} passkey
+ * @param {boolean} isOnlyPasskey
+ */
+function removePasskey({ id }, isOnlyPasskey) {
+  const message = t(isOnlyPasskey ? "me.remove_last_about" : "me.remove_about");
+  const question = { title: t("me.remove_title"), message, confirmLabel: t("me.remove") };
+  return confirmAndMutate(question, async () => {
     await post("/access/me/passkeys/{passkey_id}/remove", { path: { passkey_id: id }, body: {} });
-    // The passkey may have opened this very session.
+    // The server also ends the sessions that were started with this passkey, which may include the current one.
+    // `renewGrant` asks for a new access token, so that the page finds out at once if it is signed out.
     await renewGrant();
     return { successMessage: t("me.passkey_removed") };
-  };
-  return confirmAndMutate({ title: t("me.remove_title"), message, confirmLabel: t("me.remove") }, remove);
+  });
 }
 
 /**
- * Passkeys are for roles. Only a session that opens one can change them.
- * @param {Session} session
+ * @param {Passkey} passkey
+ * @param {boolean} isOnlyPasskey
  */
-export function createPasskeysCard(session) {
-  if (!session.unit.code) return () => nothing;
-  const passkeys = createResource(() => get("/access/me/passkeys", {}));
-  /** @param {{items: Access["OwnPasskey"][]}} list */
-  const view = ({ items }) => {
-    const entries = items.map((passkey) => {
-      const description = t("me.passkey_about", {
-        created: formatDay(passkey.created_at),
-        used: formatDay(passkey.used_at),
-      });
-      const remove = () => removePasskey(passkey, items.length === 1);
-      const trailing = button(t("me.remove"), remove, {
-        variant: "tertiary",
-        ariaContext: `${deviceOf(passkey)}, ${description}`,
-      });
-      return { leading: icon("key-round"), title: deviceOf(passkey), description, trailing };
-    });
-    const advice = items.length === 1 ? html`<p class="soft">${t("me.one_passkey")}</p>` : nothing;
-    return items.length ? html`${itemList(entries)}${advice}` : emptyState(t("me.no_passkeys"));
-  };
-  const actions = button(t("me.add_passkey"), () => runMutation(addPasskey), { icon: "plus" });
-  return () => card({ title: t("me.passkeys"), actions }, renderResource(passkeys, view));
+function passkeyRow(passkey, isOnlyPasskey) {
+  const device = deviceOf(passkey);
+  const description = t("me.passkey_about", {
+    created: formatDay(passkey.created_at),
+    used: formatDay(passkey.used_at),
+  });
+  const removeButton = button(t("me.remove"), () => removePasskey(passkey, isOnlyPasskey), {
+    variant: "tertiary",
+    ariaContext: `${device}, ${description}`,
+  });
+  return { leading: icon("key-round"), title: device, description, trailing: removeButton };
 }
 
-/** @param {Access["OwnSession"]} session */
-function sessionRow(session) {
-  const description = `${t(`me.method.${session.method}`)} · ${t("me.used", { when: formatInstant(session.used_at) })}`;
-  const end = async () => {
-    await post("/access/me/sessions/{session_id}/end", { path: { session_id: session.id }, body: {} });
-    return { successMessage: t("me.session_ended") };
-  };
+/** @param {{items: Passkey[]}} response */
+function renderPasskeys({ items: passkeys }) {
+  if (!passkeys.length) return emptyState(t("me.no_passkeys"));
+  const hasOnlyOne = passkeys.length === 1;
+  const rows = passkeys.map((passkey) => passkeyRow(passkey, hasOnlyOne));
+  const advice = hasOnlyOne ? html`<p class="soft">${t("me.one_passkey")}</p>` : nothing;
+  return html`${itemList(rows)}${advice}`;
+}
+
+/**
+ * Only somebody who is signed in as an officer may manage passkeys, so others get no card.
+ *
+ * @param {Session} currentSession Its unit is where the officer may act. For anybody else, the unit's code is empty.
+ */
+export function createPasskeysCard(currentSession) {
+  const isSignedInAsOfficer = Boolean(currentSession.unit.code);
+  if (!isSignedInAsOfficer) return () => nothing;
+  const passkeys = createResource(() => get("/access/me/passkeys", {}));
+  const addButton = button(t("me.add_passkey"), () => runMutation(addPasskey), { icon: "plus" });
+  return () => card({ title: t("me.passkeys"), actions: addButton }, renderResource(passkeys, renderPasskeys));
+}
+
+/** @param {Access["OwnSession"]} listedSession */
+function endSession({ id }) {
   const question = { title: t("me.end_title"), message: t("me.end_about"), confirmLabel: t("me.end") };
-  const look = /** @type {const} */ ({ variant: "tertiary", ariaContext: `${deviceOf(session)}, ${description}` });
-  return {
-    title: deviceOf(session),
-    description,
-    trailing: session.is_current
-      ? tag(t("me.this_browser"))
-      : button(t("me.end"), () => confirmAndMutate(question, end), look),
-  };
+  return confirmAndMutate(question, async () => {
+    await post("/access/me/sessions/{session_id}/end", { path: { session_id: id }, body: {} });
+    return { successMessage: t("me.session_ended") };
+  });
+}
+
+/** @param {Access["OwnSession"]} listedSession */
+function sessionRow(listedSession) {
+  const device = deviceOf(listedSession);
+  const signInMethod = t(`me.method.${listedSession.method}`);
+  const lastUse = t("me.used", { when: formatInstant(listedSession.used_at) });
+  const description = `${signInMethod} · ${lastUse}`;
+  if (listedSession.is_current) return { title: device, description, trailing: tag(t("me.this_browser")) };
+  const endButton = button(t("me.end"), () => endSession(listedSession), {
+    variant: "tertiary",
+    ariaContext: `${device}, ${description}`,
+  });
+  return { title: device, description, trailing: endButton };
 }
 
 export function createSessionsCard() {
   const sessions = createResource(() => get("/access/me/sessions", {}));
-  return () =>
-    renderFoldedCard(
-      t("me.sessions"),
-      renderResource(sessions, ({ items }) => itemList(items.map(sessionRow))),
-    );
+  return () => {
+    const list = renderResource(sessions, ({ items }) => itemList(items.map(sessionRow)));
+    return renderFoldedCard(t("me.sessions"), list);
+  };
 }

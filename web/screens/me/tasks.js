@@ -1,4 +1,4 @@
-/** The tasks that a member holds or can take, and what they may be asked about. */
+/** The tasks that a member holds or can take, and the switches that say whether they are willing to take on more. */
 
 import { get, post, put } from "../../api/client.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
@@ -16,16 +16,16 @@ import { t } from "./texts/index.js";
 
 export const loadTasks = () => createResource(() => get("/membership/me/tasks", {}));
 
-/** @param {string} id */
-const endTask = (id) => post("/membership/me/tasks/{role_id}/end", { path: { role_id: id }, body: {} });
+/** @param {string} role_id */
+const endTask = (role_id) => post("/membership/me/tasks/{role_id}/end", { path: { role_id }, body: {} });
 
 /** @param {Membership["OfferedTask"]} task */
 function take({ id, title }) {
   const change = async () => {
     const { held } = await post("/membership/me/tasks", { body: { task_id: id } });
-    const own = held.find((heldTask) => heldTask.task_id === id);
+    const taken = held.find((heldTask) => heldTask.task_id === id);
     const successMessage = t("me.task_taken", { title });
-    return own ? { successMessage, undo: () => endTask(own.id) } : { successMessage };
+    return taken ? { successMessage, undo: () => endTask(taken.id) } : { successMessage };
   };
   return runMutation(change, ({ code, errors }) =>
     code === "not_found" || code === "role_taken" || errors.task_id ? t("me.task_gone") : undefined,
@@ -79,18 +79,18 @@ const openRows = (tasks) =>
 export function createTasksCard() {
   const tasks = createResource(fetchWithAddresses);
   const renderGuides = createGuideLinksView();
-  /** @param {Tasks} own */
-  function view(own) {
-    const held = heldRows(own);
-    const open = openRows(own);
+  /** @param {Tasks} loaded */
+  function renderTasks(loaded) {
+    const held = heldRows(loaded);
+    const open = openRows(loaded);
     const none = html`<p class="soft">${t("me.no_tasks")} <a href="/me/details">${t("me.offer_help")}</a></p>`;
     return html`<div class="stack own-tasks">
-      ${held.length ? html`<h3>${t("me.held_tasks", { count: held.length })}</h3>${itemList(held)}` : nothing}${renderGuides(own.roles)}
+      ${held.length ? html`<h3>${t("me.held_tasks", { count: held.length })}</h3>${itemList(held)}` : nothing}${renderGuides(loaded.roles)}
       ${open.length ? html`<h3>${t("me.open_tasks", { count: open.length })}</h3>${itemList(open)}` : none}</div>`;
   }
-  const all = programme.guides.length ? button(t("me.all_guides"), "/guides") : nothing;
-  const renderButtons = () => html`<div class="buttons">${button(t("nominate.action"), nominate)}${all}</div>`;
-  return () => card({ title: t("me.tasks") }, html`${renderResource(tasks, view)}${renderButtons()}`);
+  const guidesButton = programme.guides.length ? button(t("me.all_guides"), "/guides") : nothing;
+  const renderButtons = () => html`<div class="buttons">${button(t("nominate.action"), nominate)}${guidesButton}</div>`;
+  return () => card({ title: t("me.tasks") }, html`${renderResource(tasks, renderTasks)}${renderButtons()}`);
 }
 
 export function createWillingnessCard() {
@@ -98,7 +98,7 @@ export function createWillingnessCard() {
   /** @param {Membership["OwnWillingness"]} body */
   const save = (body) => put("/membership/me/willingness", { body });
   /** @param {Membership["OwnWillingness"]} stored */
-  const view = (stored) =>
+  const renderSwitches = (stored) =>
     switches(
       /** @type {const} */ (["tasks", "offices"]).map((name) => ({
         id: `willing-${name}`,
@@ -112,5 +112,5 @@ export function createWillingnessCard() {
           }),
       })),
     );
-  return () => card({ title: t("me.willingness") }, renderResource(willingness, view));
+  return () => card({ title: t("me.willingness") }, renderResource(willingness, renderSwitches));
 }

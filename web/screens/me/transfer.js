@@ -21,7 +21,7 @@ export class TransferOffer {
    * @param {Me} before
    * @param {Membership["MePatch"]} changes
    */
-  consider(before, { city }) {
+  showIfMoved(before, { city }) {
     if (!city || isSame(before.city, city) || isSame(before.unit_name, city)) return;
     this.#town = city;
     this.#contact = createStaticResource(() => fetchContactAddress(before.unit));
@@ -36,9 +36,9 @@ export class TransferOffer {
     const email = this.#contact?.value?.email;
     const texts = [t("me.transfer.subject"), t("me.transfer.mail", { town: city, unit })];
     const [subject, body] = texts.map(encodeURIComponent);
-    const way = email
+    const howToAsk = email
       ? html`<a href="mailto:${encodeURIComponent(email)}?subject=${subject}&body=${body}">${t("me.transfer.ask", { email })}</a>`
       : t("me.transfer.contacts");
-    return html`<p class="ds-alert anywhere" data-color="info">${t("me.transfer.offer", { town: city, unit })} ${way}</p>`;
+    return html`<p class="ds-alert anywhere" data-color="info">${t("me.transfer.offer", { town: city, unit })} ${howToAsk}</p>`;
   }
 }

@@ -20,7 +20,7 @@ const choose = (agreed) =>
 export function createUnionCard() {
   const choice = createResource(() => get("/membership/me/union-contact", {}));
   /** @param {Membership["UnionChoice"]} current */
-  const view = ({ agreed }) => html`<p>${t(agreed ? "union.me.has_agreed" : "union.me.about")}</p>
+  const renderAgreement = ({ agreed }) => html`<p>${t(agreed ? "union.me.has_agreed" : "union.me.about")}</p>
     <div class="buttons">${button(t(agreed ? "union.me.withdraw" : "union.me.agree"), () => choose(!agreed))}</div>`;
-  return () => card({ title: t("union.me.title") }, renderResource(choice, view));
+  return () => card({ title: t("union.me.title") }, renderResource(choice, renderAgreement));
 }

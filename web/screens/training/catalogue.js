@@ -1,4 +1,13 @@
-/** `/courses/catalogue`: the courses that the unit can hold. */
+/**
+ * `/courses/catalogue`: the courses that a unit can hold. An officer can add courses here, and edit those that the unit owns.
+ *
+ * A course has:
+ *
+ * - a `kind`, such as member education, from the list in the party's configuration (the `programme`);
+ * - prerequisites, which are the courses that a member must complete first. The API calls them `required`;
+ * - `always_open`, if members take it on their own at any time, for example at its `link`;
+ * - `partner_names`, the organisations that run it together with the party.
+ */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
@@ -20,12 +29,35 @@ import { t } from "./texts/index.js";
 /** @typedef {Training["CourseResponse"]} Course */
 
 const KINDS = /** @type {[Course["kind"], ...Course["kind"][]]} */ (Object.keys(programme.course_kinds));
+/** `OWED_KINDS` are those that the party must offer its members. The first is normally member education. */
+const SUGGESTED_KIND = OWED_KINDS[0];
+
+/** @param {Unit} unit */
+async function fetchCourses(unit) {
+  const courses = await getAll("/training/courses", { query: { unit: unit.code } });
+  return courses.sort((a, b) => compareTexts(a.title, b.title));
+}
 
 /** @type {Screen} */
 export default function catalogue({ unit }) {
-  const courses = createResource(async () =>
-    (await getAll("/training/courses", { query: { unit: unit.code } })).sort((a, b) => compareTexts(a.title, b.title)),
-  );
+  const courses = createResource(() => fetchCourses(unit));
+
+  /** @param {Course} course */
+  function renderRowButton(course) {
+    const isOwner = course.unit === unit.code;
+    if (!isOwner) return renderDescriptionButton(course);
+    const allCourses = courses.value ?? [];
+    const edit = () => openEditDialog(course, allCourses);
+    return button(t("courses.change"), edit, { variant: "tertiary", ariaContext: course.title });
+  }
+
+  function renderNewButton() {
+    const allCourses = courses.value;
+    if (!allCourses) return undefined; // The dialog needs the other courses, to offer them as prerequisites.
+    const create = () => openCreateDialog(unit, allCourses);
+    return button(t("courses.new_course"), create, { variant: "primary", icon: "plus" });
+  }
+
   /** @type {Table<Course>} */
   const table = new Table({
     label: t("tab.catalogue"),
@@ -40,22 +72,12 @@ export default function catalogue({ unit }) {
         onPhone: "unlabelled",
       },
       { label: t("courses.owner"), cell: (course) => unitName(course.unit ?? "") },
-      {
-        cell: (course) => (course.unit === unit.code ? renderChangeButton(course, courses) : renderAboutButton(course)),
-      },
+      { cell: renderRowButton },
     ],
   });
   return () => {
-    const all = courses.value;
-    const actions =
-      all && button(t("courses.new_course"), () => create(unit, all), { variant: "primary", icon: "plus" });
-    return page(
-      { title: t("courses.title"), actions },
-      card(
-        {},
-        renderResource(courses, (rows) => table.render(rows)),
-      ),
-    );
+    const list = renderResource(courses, (rows) => table.render(rows));
+    return page({ title: t("courses.title"), actions: renderNewButton() }, card({}, list));
   };
 }
 
@@ -64,82 +86,116 @@ const renderTitleCell = ({ title, always_open }) =>
   html`${title}${always_open ? html`<small class="detail">${t("invite.any_time")}</small>` : nothing}`;
 
 /** @param {Course} course */
-function renderAboutButton({ title, description }) {
+function renderDescriptionButton({ title, description }) {
+  if (!description) return nothing;
   const show = () => openDialog(title, () => html`<p class="prose">${description}</p>`);
-  return description ? button(t("courses.description"), show, { variant: "tertiary", ariaContext: title }) : nothing;
+  return button(t("courses.description"), show, { variant: "tertiary", ariaContext: title });
 }
 
-/** @type {(course: Course, courses: {value: Course[] | undefined}) => unknown} */
-const renderChangeButton = (course, { value: all }) =>
-  all && button(t("courses.change"), () => change(course, all), { variant: "tertiary", ariaContext: course.title });
+/**
+ * @param {Fields} fields
+ * @param {Partial<Course>} course
+ * @param {Course[]} allCourses
+ */
+function renderPrerequisitesField(fields, course, allCourses) {
+  const otherCourses = allCourses.filter(({ id }) => id !== course.id);
+  if (!otherCourses.length) return nothing;
+  const choices = otherCourses.map(({ id, title }) => ({ value: id ?? "", label: title }));
+  const options = { values: course.required ?? [], isOptional: true, errorMessage: t("courses.required_invalid") };
+  return fields.choices("required", t("courses.required"), choices, options);
+}
 
-/** @type {(fields: Fields, course: Partial<Course>, all: Course[]) => unknown} */
-function renderCourseFields(fields, { id, description, partner_names, always_open, link, required = [] }, all) {
-  const others = all
-    .filter((otherCourse) => otherCourse.id !== id)
-    .map((otherCourse) => ({ value: otherCourse.id ?? "", label: otherCourse.title }));
+/**
+ * Renders the fields that follow the title and the kind.
+ *
+ * @param {Fields} fields
+ * @param {Partial<Course>} course
+ * @param {Course[]} allCourses
+ */
+function renderDetailFields(fields, course, allCourses) {
+  const descriptionOptions = { value: course.description, isOptional: true, maxLength: 20_000 };
+  const partnersOptions = { value: course.partner_names?.join(", "), isOptional: true };
   const linkOptions = {
     type: "url",
-    value: link,
+    value: course.link,
     isOptional: true,
     maxLength: 500,
     errorMessage: t("courses.link_invalid"),
   };
-  const requiredOptions = { values: required, isOptional: true, errorMessage: t("courses.required_invalid") };
   return html`
-    ${fields.textarea("description", t("courses.description"), { value: description, isOptional: true, maxLength: 20_000 })}
-    ${fields.input("partner_names", t("courses.partners"), { value: partner_names?.join(", "), isOptional: true })}
-    ${fields.checkbox("always_open", t("courses.always_open"), { value: always_open })}
+    ${fields.textarea("description", t("courses.description"), descriptionOptions)}
+    ${fields.input("partner_names", t("courses.partners"), partnersOptions)}
+    ${fields.checkbox("always_open", t("courses.always_open"), { value: course.always_open })}
     ${fields.input("link", t("courses.course_link"), linkOptions)}
-    ${others.length ? fields.choices("required", t("courses.required"), others, requiredOptions) : nothing}`;
+    ${renderPrerequisitesField(fields, course, allCourses)}`;
 }
 
-/** @param {Values} values */
-const readCourse = (values) => ({
-  title: values.text("title"),
-  description: values.optional("description"),
-  partner_names: [...new Set(values.text("partner_names").split(/\s*,\s*/))].filter(Boolean),
-  always_open: values.isChecked("always_open"),
-  link: values.optional("link"),
-});
+/**
+ * Returns the values that a PATCH can change. The kind is fixed, and the prerequisites have a route of their own.
+ *
+ * @param {Values} values
+ */
+function readEditable(values) {
+  const partnerNames = values.text("partner_names").split(/\s*,\s*/);
+  return {
+    title: values.text("title"),
+    description: values.optional("description"),
+    partner_names: [...new Set(partnerNames)].filter(Boolean),
+    always_open: values.isChecked("always_open"),
+    link: values.optional("link"),
+  };
+}
 
-/** @type {(unit: Unit, all: Course[]) => Promise<unknown>} */
-function create(unit, all) {
+/**
+ * @param {Unit} unit
+ * @param {Course[]} allCourses
+ */
+function openCreateDialog(unit, allCourses) {
   const id = newId();
-  const kinds = KINDS.map((value) => ({ value, label: courseKindName(value) }));
+  const kindChoices = KINDS.map((value) => ({ value, label: courseKindName(value) }));
+  const kindOptions = { value: SUGGESTED_KIND, hint: t("courses.kind_hint") };
   return openFormDialog({
     title: t("courses.new_course"),
     fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}
-      ${fields.select("kind", t("courses.kind"), kinds, { value: OWED_KINDS[0], hint: t("courses.kind_hint") })}${renderCourseFields(fields, {}, all)}`,
-    save: async (values) => {
+      ${fields.select("kind", t("courses.kind"), kindChoices, kindOptions)}${renderDetailFields(fields, {}, allCourses)}`,
+    async save(values) {
       const kind = KINDS.find((knownKind) => knownKind === values.text("kind")) ?? KINDS[0];
-      const body = { id, unit: unit.code, kind, required: values.all("required"), ...readCourse(values) };
+      const body = { id, unit: unit.code, kind, required: values.all("required"), ...readEditable(values) };
       await post("/training/courses", { body });
       return { successMessage: t("courses.created") };
     },
   });
 }
 
-/** @type {(course: Course, all: Course[]) => Promise<unknown>} */
-function change(course, all) {
+/**
+ * @param {Course} course
+ * @param {Training["CourseChange"]} changes
+ * @param {string[]} prerequisiteIds
+ */
+async function saveCourse(course, changes, prerequisiteIds) {
   const path = { course_id: course.id ?? "" };
-  const { title, description = null, partner_names = [], always_open = false, link = null, required = [] } = course;
-  /** @type {(body: Training["CourseChange"], required: string[]) => Promise<unknown>} */
-  const save = async (body, required) => {
-    await put("/training/courses/{course_id}/required", { path, body: { required } });
-    return patch("/training/courses/{course_id}", { path, body });
-  };
+  await put("/training/courses/{course_id}/required", { path, body: { required: prerequisiteIds } });
+  await patch("/training/courses/{course_id}", { path, body: changes });
+}
+
+/**
+ * @param {Course} course
+ * @param {Course[]} allCourses
+ */
+function openEditDialog(course, allCourses) {
+  const { title, description = null, partner_names = [], always_open = false, link = null } = course;
+  const savedValues = { title, description, partner_names, always_open, link };
+  const savedPrerequisiteIds = course.required ?? [];
   return openFormDialog({
     title,
-    fields: (fields) =>
-      html`${fields.input("title", t("calls.name"), { value: title, maxLength: 200 })}${renderCourseFields(fields, course, all)}`,
-    save: async (values) => {
-      const { changes, earlier } = diffValues(
-        { title, description, partner_names, always_open, link },
-        readCourse(values),
-      );
-      await save(changes, values.all("required"));
-      return { successMessage: t("courses.changed"), undo: () => save(earlier, required) };
+    fields(fields) {
+      const titleField = fields.input("title", t("calls.name"), { value: title, maxLength: 200 });
+      return html`${titleField}${renderDetailFields(fields, course, allCourses)}`;
+    },
+    async save(values) {
+      const { changes, earlier } = diffValues(savedValues, readEditable(values));
+      await saveCourse(course, changes, values.all("required"));
+      return { successMessage: t("courses.changed"), undo: () => saveCourse(course, earlier, savedPrerequisiteIds) };
     },
   });
 }

@@ -7,7 +7,7 @@ import { get, getAll } from "../../api/client.js";
 import { COURSE_PURPOSES, withNames } from "../../features/courses/names.js";
 import { renderOfferButtons } from "../../features/courses/offers.js";
 import { planSession } from "../../features/courses/session_form.js";
-import { besideDate, nearestFirst } from "../../features/courses/words.js";
+import { describeWithoutDate, nearestFirst } from "../../features/courses/words.js";
 import { renderDayCell, renderPersonLink, withUnit } from "../../features/roles/cells.js";
 import { today } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
@@ -63,7 +63,7 @@ export default function trainingScreen(context) {
   return () =>
     page(
       { title: t("courses.title"), actions: renderPlanButton(), menuItems },
-      html`<div class="toolbar">${renderLists(filter, counts.value)}</div>
+      html`<div class="toolbar">${renderListMenu(filter, counts.value)}</div>
         ${card({}, list.render(counts.value?.get(kind)?.[filter.stage]))}
         ${filter.stage === "owed" ? html`<p class="soft">${t("courses.not_imported")}</p>` : nothing}
         ${renderNearestCard(sessions, unit)}${renderByUnit()}`,
@@ -85,7 +85,7 @@ const fetchSessions = async ({ unit, kind }) =>
 const isSelected = (filter, kind, stage) => kind === filter.kind && stage === filter.stage;
 
 /** @type {(filter: Filter, counts: Counts | undefined) => unknown} */
-const renderLists = (filter, counts) =>
+const renderListMenu = (filter, counts) =>
   listMenu(
     t("shell.list"),
     OWED_KINDS.flatMap((kind) =>
@@ -127,7 +127,7 @@ function sessionEntry(session, unit) {
   return {
     leading: session.starts_on && dateBadge(session.starts_on),
     title: hasLink ? html`<a href=${buildUrl(`/courses/sessions/${session.id}`)}>${session.title}</a>` : session.title,
-    description: besideDate(session),
+    description: describeWithoutDate(session),
   };
 }
 
@@ -237,9 +237,9 @@ class MemberList {
     });
   }
 
-  /** @param {Obligation[]} members */
-  select(members) {
-    for (const { id } of members) this.table.selected.add(id);
+  /** @param {Obligation[]} obligations */
+  select(obligations) {
+    for (const { id } of obligations) this.table.selected.add(id);
     rerender();
   }
 

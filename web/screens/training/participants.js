@@ -1,19 +1,30 @@
-/** A session's participants and waiting list: enrol, withdraw, and record who completed it. */
+/**
+ * The two tables on a course session's page: the participants who have a seat, and those on the waiting list. An officer
+ * can enrol or withdraw members here, and record who completed the course.
+ *
+ * A participant's `state` is "enrolled", which means that they have a seat, or "waiting". Three fields can be missing:
+ *
+ *     completion_id    until the participant's completion is recorded
+ *     name             for a member who does not belong to the officer's units. The officer can record their
+ *                      completion, but cannot open their page or withdraw them
+ *     member_id        if the enrolment is no longer linked to a person, as after an erasure. The row has no buttons
+ */
 
+/** @import { Participant } from "../../features/courses/completions.js" */
+/** @import { Session } from "../../features/courses/session_form.js" */
+/** @import { Content } from "../../types.js" */
+/** @import { Column } from "../../ui/table.js" */
 import { post } from "../../api/client.js";
 import {
-  complete,
   fetchSessionParticipants,
   lastDayOf,
   openCompletions,
   participantName,
   pickParticipant,
+  recordCompletions,
   voidCompletion,
 } from "../../features/courses/completions.js";
-/** @import { Participant } from "../../features/courses/completions.js" */
-/** @import { Session } from "../../features/courses/session_form.js" */
-/** @import { Column } from "../../ui/table.js" */
-import { explainEnrolment } from "../../features/courses/offers.js";
+import { formatEnrolmentError } from "../../features/courses/offers.js";
 import { renderDayCell, renderPersonLink } from "../../features/roles/cells.js";
 import { today } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
@@ -23,120 +34,163 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { t } from "./texts/index.js";
 
-/** @param {Session} session */
-export const hasSessionBegun = ({ starts_at, starts_on }) =>
-  starts_at ? Date.parse(starts_at) <= Date.now() : (starts_on ?? "") <= today();
+const MINUTE_MS = 60_000;
 
 /** @param {Session} session */
-const isQueueClosed = (session) => hasSessionBegun(session) && lastDayOf(session) <= today();
-
-/** @type {(session_id: string, member_id: string, mistake: boolean) => Promise<unknown>} */
-const withdraw = (session_id, member_id, mistake) =>
-  post("/training/sessions/{session_id}/enrolments/{member_id}/withdraw", {
-    path: { session_id, member_id },
-    body: { mistake },
-  });
-
-/** @param {Session} session */
-export async function addParticipant({ id }) {
-  const member = await pickParticipant(t("courses.add_participant"));
-  if (!member) return;
-  const requestedAt = Date.now();
-  await runMutation(async () => {
-    const request = { path: { session_id: id }, body: { member_ids: [member.id] } };
-    const [enrolment] = (await post("/training/sessions/{session_id}/enrolments", request)).items;
-    const successMessage = t(enrolment?.state === "waiting" ? "courses.now_waits" : "courses.now_seated", {
-      name: member.name,
-    });
-    // The member may have been enrolled already, so we offer undo only for an enrolment of the last minute.
-    const isNew = Date.parse(enrolment?.enrolled_at ?? "") > requestedAt - 60_000;
-    return isNew ? { successMessage, undo: () => withdraw(id, member.id, true) } : { successMessage };
-  }, explainEnrolment);
+export function hasSessionBegun({ starts_at, starts_on }) {
+  if (starts_at) return Date.parse(starts_at) <= Date.now();
+  if (starts_on) return starts_on <= today();
+  return true; // A course that members take on their own has no date, and is always under way.
 }
 
-/** @type {(session: Session, participant: Participant) => Promise<void>} */
+/**
+ * Whether it is too late for a waiting member to get a seat. As on the server, that is so once a session of one day
+ * has begun, and from the last day of a longer one.
+ *
+ * @param {Session} session
+ */
+const isWaitingListClosed = (session) => hasSessionBegun(session) && lastDayOf(session) <= today();
+
+/**
+ * An enrolment counts as an offer of training to the member, even after it is withdrawn, unless it was a `mistake`.
+ *
+ * @param {string} session_id
+ * @param {string} member_id
+ * @param {{mistake: boolean}} body
+ */
+const withdraw = (session_id, member_id, body) =>
+  post("/training/sessions/{session_id}/enrolments/{member_id}/withdraw", { path: { session_id, member_id }, body });
+
+/**
+ * @param {string} session_id
+ * @param {{id: string, name: string}} member
+ */
+async function enrol(session_id, member) {
+  const requestedAt = Date.now();
+  const request = { path: { session_id }, body: { member_ids: [member.id] } };
+  const { items } = await post("/training/sessions/{session_id}/enrolments", request);
+  const [enrolment] = items;
+  const isWaiting = enrolment?.state === "waiting";
+  const successMessage = t(isWaiting ? "courses.now_waits" : "courses.now_seated", { name: member.name });
+  // If the member was enrolled already, the server returns that older enrolment, which an undo must not withdraw.
+  // The minute allows for a difference between the server's clock and the browser's.
+  const isNew = Date.parse(enrolment?.enrolled_at ?? "") > requestedAt - MINUTE_MS;
+  if (!isNew) return { successMessage };
+  return { successMessage, undo: () => withdraw(session_id, member.id, { mistake: true }) };
+}
+
+/** @param {Session} session */
+export async function addParticipant(session) {
+  const member = await pickParticipant(t("courses.add_participant"));
+  if (member) await runMutation(() => enrol(session.id, member), formatEnrolmentError);
+}
+
+/**
+ * @param {Session} session
+ * @param {Participant} participant
+ */
 function askToWithdraw(session, participant) {
   const name = participantName(participant);
-  const isReplaced = participant.state === "enrolled" && session.waiting > 0 && !isQueueClosed(session);
+  const seatGoesToNextInLine = participant.state === "enrolled" && session.waiting > 0 && !isWaitingListClosed(session);
   const question = {
     title: t("courses.withdraw_title", { name }),
-    message: t(isReplaced ? "courses.withdraw_replaced" : "courses.withdraw_about"),
+    message: t(seatGoesToNextInLine ? "courses.withdraw_replaced" : "courses.withdraw_about"),
     confirmLabel: t("courses.withdraw"),
   };
   return confirmAndMutate(question, async () => {
-    await withdraw(session.id, participant.member_id ?? "", false);
+    await withdraw(session.id, participant.member_id ?? "", { mistake: false });
     return { successMessage: t("courses.withdrawn", { name }) };
   });
 }
 
-/** @type {(session: Session, participant: Participant) => unknown} */
+/**
+ * @param {Session} session
+ * @param {Participant} participant
+ */
 function renderRowButtons(session, participant) {
-  const { member_id, completion_id, name } = participant;
+  const { member_id, completion_id } = participant;
   if (!member_id) return nothing;
-  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: participantName(participant) });
+  const name = participantName(participant);
+  const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
+  const recordCompletion = () => recordCompletions(session, [participant]);
+
   if (completion_id) {
-    const takeBack = async () => {
+    const removeCompletion = async () => {
       await voidCompletion(completion_id);
-      return {
-        successMessage: t("courses.voided", { name: options.ariaContext }),
-        undo: () => complete(session, [participant]),
-      };
+      return { successMessage: t("courses.voided", { name }), undo: recordCompletion };
     };
-    return button(t("courses.void"), () => runMutation(takeBack), options);
+    return button(t("courses.void"), () => runMutation(removeCompletion), options);
   }
+
+  const isInOwnUnits = participant.name !== undefined;
+  const completeButton = button(t("courses.complete"), () => runMutation(recordCompletion), options);
+  const withdrawButton = button(t("courses.withdraw"), () => askToWithdraw(session, participant), options);
   return html`
-    ${hasSessionBegun(session) ? button(t("courses.complete"), () => runMutation(() => complete(session, [participant])), options) : nothing}
-    ${name === undefined ? nothing : button(t("courses.withdraw"), () => askToWithdraw(session, participant), options)}`;
+    ${hasSessionBegun(session) ? completeButton : nothing}
+    ${isInOwnUnits ? withdrawButton : nothing}`;
 }
 
-/** @type {(state: "enrolled" | "waiting", latest: () => Session) => Table<Participant>} */
-function newTable(state, latest) {
+/** @param {Participant} participant */
+function renderNameCell(participant) {
+  const { member_id, name, completion_id } = participant;
+  return html`${name ? renderPersonLink(member_id ?? "", name) : participantName(participant)}
+        ${completion_id ? tag(t("courses.has_completed"), "success") : nothing}`;
+}
+
+/**
+ * @param {"enrolled" | "waiting"} state
+ * @param {() => Session} getSession
+ * @returns {Table<Participant>}
+ */
+function createTable(state, getSession) {
   /** @type {Column<Participant>[]} */
   const columns = [
-    {
-      label: t("calls.name"),
-      cell: (
-        participant,
-      ) => html`${participant.name ? renderPersonLink(participant.member_id ?? "", participant.name) : participantName(participant)}
-        ${participant.completion_id ? tag(t("courses.has_completed"), "success") : nothing}`,
-    },
-    {
-      label: t("courses.enrolled_on"),
-      cell: (participant) => renderDayCell(participant.enrolled_at),
-      onPhone: "hidden",
-    },
-    { cell: (participant) => renderRowButtons(latest(), participant) },
+    { label: t("calls.name"), cell: renderNameCell },
+    { label: t("courses.enrolled_on"), cell: ({ enrolled_at }) => renderDayCell(enrolled_at), onPhone: "hidden" },
+    { cell: (participant) => renderRowButtons(getSession(), participant) },
   ];
-  const key = (/** @type {Participant} */ participant) => String(participant.number);
   return new Table({
     label: t(`courses.list.${state}`),
-    key,
+    key: (participant) => String(participant.number), // The enrolment's number within the session.
     columns,
     empty: emptyState(t("courses.no_participants")),
   });
 }
 
 /**
- * Starts to load a session's participants, and returns the function that renders them. The tables are created once,
- * so their buttons read the session from a variable that each rendering updates.
- * @param {Session} first
- * @returns {(session: Session) => unknown}
+ * Starts to load a session's participants, and returns the function that renders them.
+ *
+ * The page reloads the session after each change, and passes the latest version to that function. The tables are
+ * created only once, so they read the session from a variable.
+ *
+ * @param {Session} initialSession
+ * @returns {(latestSession: Session) => Content}
  */
-export function createParticipantCards(first) {
-  let session = first;
-  const participants = createResource(() => fetchSessionParticipants(first.id));
-  const seats = newTable("enrolled", () => session);
-  const queue = newTable("waiting", () => session);
-  return (latest) => {
-    session = latest;
-    return renderResource(participants, (all) => {
-      const seated = all.filter(({ state, completion_id }) => completion_id || state === "enrolled");
-      const waiting = all.filter(({ state, completion_id }) => !completion_id && state === "waiting");
-      const actions = hasSessionBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
-      const about = isQueueClosed(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
-      const queueView = html`${about}${queue.render(waiting)}`;
-      return html`${card({ title: t("courses.list.enrolled"), actions }, seats.render(seated))}
-        ${waiting.length ? card({ title: t("courses.list.waiting") }, queueView) : nothing}`;
-    });
+export function createParticipantCards(initialSession) {
+  let session = initialSession;
+  const participants = createResource(() => fetchSessionParticipants(initialSession.id));
+  const seatedTable = createTable("enrolled", () => session);
+  const waitingTable = createTable("waiting", () => session);
+
+  /** @param {Participant[]} waiting */
+  function renderWaitingCard(waiting) {
+    if (!waiting.length) return nothing;
+    const explanation = isWaitingListClosed(session) ? nothing : html`<p class="soft">${t("courses.queue_about")}</p>`;
+    return card({ title: t("courses.list.waiting") }, html`${explanation}${waitingTable.render(waiting)}`);
+  }
+
+  /** @param {Participant[]} all */
+  function renderCards(all) {
+    // Somebody on the waiting list may have come anyway. With a completion, they are listed among the seated.
+    const seated = all.filter(({ state, completion_id }) => completion_id || state === "enrolled");
+    const waiting = all.filter(({ state, completion_id }) => !completion_id && state === "waiting");
+    const recordButton = hasSessionBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
+    return html`${card({ title: t("courses.list.enrolled"), actions: recordButton }, seatedTable.render(seated))}
+        ${renderWaitingCard(waiting)}`;
+  }
+
+  return (latestSession) => {
+    session = latestSession;
+    return renderResource(participants, renderCards);
   };
 }

@@ -96,5 +96,5 @@ export default function sessions({ unit }) {
   const stages = /** @type {const} */ (["unreported", "upcoming", "begun"]);
   const cards = stages.map((stage) => createStageCard(unit, stage, unreported));
   const actions = button(t("courses.plan_session"), () => planSession(unit), { variant: "primary", icon: "plus" });
-  return () => page({ title: t("courses.title"), actions }, html`${cards.map((draw) => draw())}`);
+  return () => page({ title: t("courses.title"), actions }, html`${cards.map((renderCard) => renderCard())}`);
 }

@@ -1,4 +1,13 @@
-/** An entry of the annual plan with its material, and how a unit makes it its own. */
+/**
+ * The dialog that shows an officer one entry of an annual plan, and lets them adapt the entry for their unit.
+ *
+ * An annual plan lists the activities that its owner, such as the party, asks the units below it to hold. Each entry has
+ * a title, a range of days (`from`, `to`), and material and links that say how to hold the activity.
+ *
+ * A unit below the owner cannot edit the plan. It can save an adaptation instead, which overrides some fields of one entry,
+ * or marks the entry as `dropped` if the unit will not hold it. A unit without an adaptation of its own inherits that of
+ * the nearest unit above it. An entry's `adapted_by` is the code of the unit whose adaptation applies, if any.
+ */
 
 /** @import { Unit } from "../../../types.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
@@ -13,85 +22,117 @@ import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
 import { entryValues, formatEntryPeriod, renderEntryFields } from "./entries.js";
 
-/** @typedef {Campaign["EntryWhole"]} Whole */
+/** @typedef {Campaign["EntryWhole"]} EntryWithMaterial */
+/** @typedef {Campaign["AdaptationRequest"]} Adaptation */
 
 /** @param {Entry} entry */
 const pathOf = ({ plan_id, id = "" }) => ({ plan_id, entry_id: id });
 
-/** @type {(unit: Unit, annualPlan: AnnualPlan, entry: Entry) => Promise<Whole>} */
-const getWhole = (unit, annualPlan, entry) =>
-  get("/campaign/annual-plans/{plan_id}/entries/{entry_id}", {
-    path: pathOf(entry),
-    query: annualPlan.unit === unit.code ? {} : { unit: unit.code },
-  });
+/**
+ * @param {Unit} unit
+ * @param {AnnualPlan} annualPlan
+ */
+const isOwner = (unit, annualPlan) => annualPlan.unit === unit.code;
+
+/**
+ * Fetches an entry as the unit sees it: the original for the owner, and the adapted entry for any other unit.
+ *
+ * @param {Unit} unit
+ * @param {AnnualPlan} annualPlan
+ * @param {Entry} entry
+ * @returns {Promise<EntryWithMaterial>}
+ */
+function fetchWithMaterial(unit, annualPlan, entry) {
+  const query = isOwner(unit, annualPlan) ? {} : { unit: unit.code };
+  return get("/campaign/annual-plans/{plan_id}/entries/{entry_id}", { path: pathOf(entry), query });
+}
 
 /**
  * Saves the unit's changes to an entry, and returns the function that undoes them.
+ *
  * @param {Unit} unit
- * @param {Whole} entry
- * @param {Campaign["AdaptationRequest"]} changes
+ * @param {EntryWithMaterial} entry
+ * @param {Adaptation} changes
  */
-async function adapt(unit, entry, changes) {
-  const { title, from, to, material, links, dropped } = entry;
-  // A first adaptation has only the changes, so that the other fields still follow the annual plan.
-  // A later one replaces the earlier adaptation, so it repeats every field.
-  const before = entry.adapted_by ? { title, from, to, material, links, dropped } : {};
+async function saveAdaptation(unit, entry, changes) {
   const path = { ...pathOf(entry), unit: unit.code };
-  /** @param {Campaign["AdaptationRequest"]} body */
-  const save = (body) => put("/campaign/annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}", { path, body });
-  await save({ ...before, ...changes });
-  return () => save(before);
+  /** @param {Adaptation} body */
+  const putAdaptation = (body) =>
+    put("/campaign/annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}", { path, body });
+
+  // A saved adaptation replaces the one that applied before, and any field that it omits follows the annual plan.
+  // So if the entry is adapted already, repeat its current values. If it is not, there is nothing to keep.
+  const { title, from, to, material, links, dropped } = entry;
+  const earlier = entry.adapted_by ? { title, from, to, material, links, dropped } : {};
+  await putAdaptation({ ...earlier, ...changes });
+  return () => putAdaptation(earlier);
 }
 
-/** @type {(unit: Unit, annualPlan: AnnualPlan, entry: Entry, dropped: boolean) => Promise<void>} */
+/**
+ * Drops an entry from the unit's plan, or brings it back.
+ *
+ * @param {Unit} unit
+ * @param {AnnualPlan} annualPlan
+ * @param {Entry} entry
+ * @param {boolean} dropped
+ */
 export const setDropped = (unit, annualPlan, entry, dropped) =>
-  runMutation(async () => ({
-    successMessage: t(dropped ? "annual_plan.dropped" : "annual_plan.restored"),
-    undo: await adapt(unit, await getWhole(unit, annualPlan, entry), { dropped }),
-  }));
+  runMutation(async () => {
+    const current = await fetchWithMaterial(unit, annualPlan, entry);
+    const undo = await saveAdaptation(unit, current, { dropped });
+    return { successMessage: t(dropped ? "annual_plan.dropped" : "annual_plan.restored"), undo };
+  });
 
 /**
  * @param {Unit} unit
  * @param {AnnualPlan} annualPlan
- * @param {Whole} entry
+ * @param {EntryWithMaterial} entry
  */
-function adaptEntry(unit, annualPlan, entry) {
+function openAdaptationForm(unit, annualPlan, entry) {
   const { title, from, to } = entry;
+  // The material can include translations, of which the officer edits only their own language.
   const material = entry.material ? inReadersLanguage(entry.material) : null;
-  const text = {
-    errorMessage: t("activities.impersonal"),
+  const materialOptions = {
+    value: material,
     isOptional: true,
     rows: 8,
     maxLength: 20_000,
-    value: material,
+    errorMessage: t("activities.impersonal"), // The server rejects a text with contact details or an identity number.
   };
   return openFormDialog({
     title: t("annual_plan.adapt"),
     fields: (fields) => html`
       <p class="soft">${t("annual_plan.adapt_about", { unit: unit.name })}</p>
-      ${renderEntryFields(fields, annualPlan, entry)} ${fields.textarea("material", t("activities.material"), text)}`,
+      ${renderEntryFields(fields, annualPlan, entry)}
+      ${fields.textarea("material", t("activities.material"), materialOptions)}`,
     async save(values) {
-      const after = { ...entryValues(values), material: values.optional("material") };
-      const { changes } = diffValues({ title, from, to, material }, after);
-      return { successMessage: t("annual_plan.changed"), undo: await adapt(unit, entry, changes) };
+      const edited = { ...entryValues(values), material: values.optional("material") };
+      const { changes } = diffValues({ title, from, to, material }, edited);
+      const undo = await saveAdaptation(unit, entry, changes);
+      return { successMessage: t("annual_plan.changed"), undo };
     },
   });
 }
 
+/** @param {(choice: "adapt" | "drop") => unknown} choose */
+const renderAdaptButtons = (choose) => html`<div class="buttons">
+      ${button(t("annual_plan.adapt"), () => choose("adapt"), { icon: "pencil" })}
+      ${button(t("annual_plan.drop"), () => choose("drop"), { variant: "tertiary" })}</div>`;
+
 /**
+ * Opens the dialog with the entry's material.
+ *
  * @param {Unit} unit
  * @param {AnnualPlan} annualPlan
  * @param {Entry} entry
  */
 export async function openEntry(unit, annualPlan, entry) {
-  const whole = createStaticResource(() => getWhole(unit, annualPlan, entry));
+  const withMaterial = createStaticResource(() => fetchWithMaterial(unit, annualPlan, entry));
   const choice = await openDialog(entry.title, (close) => {
-    const buttons = html`<div class="buttons">
-      ${button(t("annual_plan.adapt"), () => close("adapt"), { icon: "pencil" })}
-      ${button(t("annual_plan.drop"), () => close("drop"), { variant: "tertiary" })}</div>`;
+    const buttons = isOwner(unit, annualPlan) ? nothing : renderAdaptButtons(close);
     return html`<p class="soft">${formatEntryPeriod(entry)}</p>
-      ${renderResource(whole, (loaded) => html`${annualPlan.unit === unit.code ? nothing : buttons}${renderMaterial(loaded)}`)}`;
+      ${renderResource(withMaterial, (loaded) => html`${buttons}${renderMaterial(loaded)}`)}`;
   });
-  if (choice === "adapt" && whole.value) await adaptEntry(unit, annualPlan, whole.value);
+  if (choice === "adapt" && withMaterial.value) await openAdaptationForm(unit, annualPlan, withMaterial.value);
   if (choice === "drop") await setDropped(unit, annualPlan, entry, true);
 }

@@ -51,9 +51,10 @@ export function createAdoptionCards(unit, year) {
     return Promise.all(reads);
   });
   /** @type {(annualPlan: {title: string, units: Adoption[]}, index: number) => unknown} */
-  const view = ({ title, units }, index) => {
+  const renderEntry = ({ title, units }, index) => {
     tables[index] ??= newTable();
     return card({ title: t("annual_plan.adoption", { title }) }, tables[index].render(units));
   };
-  return () => (annualPlans.value || annualPlans.error ? renderResource(annualPlans, (all) => all.map(view)) : nothing);
+  return () =>
+    annualPlans.value || annualPlans.error ? renderResource(annualPlans, (all) => all.map(renderEntry)) : nothing;
 }

@@ -13,23 +13,23 @@ import { t } from "../texts/index.js";
 import { openEntry, setDropped } from "./adaptations.js";
 import { byStart, getPublished, renderMonths, touchesYear } from "./entries.js";
 
-/** @typedef {Entry & {annualPlan: AnnualPlan}} Listed */
+/** @typedef {Entry & {annualPlan: AnnualPlan}} EntryWithPlan */
 
 /**
  * Returns the unit's entries that touch the year, the earliest first.
  * @param {Unit} unit
  * @param {number} year
- * @returns {Promise<Listed[]>}
+ * @returns {Promise<EntryWithPlan[]>}
  */
-async function getEntries(unit, year) {
+async function fetchEntries(unit, year) {
   // The unit that owns an annual plan sees all of it, also the entries that are for the units below.
-  const whole = (await getPublished(unit, year)).map(({ id, unit: owner }) =>
+  const requests = (await getPublished(unit, year)).map(({ id, unit: owner }) =>
     get("/campaign/annual-plans/{plan_id}", {
       path: { plan_id: id },
       query: owner === unit.code ? {} : { unit: unit.code },
     }),
   );
-  return (await Promise.all(whole))
+  return (await Promise.all(requests))
     .flatMap((annualPlan) => annualPlan.entries.map((entry) => ({ ...entry, annualPlan })))
     .filter((entry) => touchesYear(entry.from, entry.to, year) && !entry.withdrawn_at)
     .sort(byStart);
@@ -38,9 +38,9 @@ async function getEntries(unit, year) {
 /**
  * @param {Unit} unit
  * @param {number} year
- * @param {Listed} entry
+ * @param {EntryWithPlan} entry
  */
-function row(unit, year, entry) {
+function entryRow(unit, year, entry) {
   const { id = null, template_id, title, kind, from, to, held, planned } = entry;
   if (entry.dropped) {
     const restore = () => setDropped(unit, entry.annualPlan, entry, false);
@@ -84,18 +84,18 @@ function renderNoEntries(unit, year) {
  * @param {number} year
  */
 export function createAnnualPlanView(unit, year) {
-  const entries = createResource(() => getEntries(unit, year));
+  const entries = createResource(() => fetchEntries(unit, year));
 
-  /** @param {Listed[]} all */
-  function view(all) {
+  /** @param {EntryWithPlan[]} all */
+  function renderEntries(all) {
     if (!all.length) return renderNoEntries(unit, year);
     return /** @type {const} */ (["now", "later", "earlier", "dropped"]).map((group) => {
       const list = all.filter((entry) => groupOf(entry) === group);
       if (!list.length) return nothing;
       return html`<h3 class="soft">${t(`plan.time.${group}`, { count: list.length })}</h3>
-        ${itemList(list.map((entry) => row(unit, year, entry)))}`;
+        ${itemList(list.map((entry) => entryRow(unit, year, entry)))}`;
     });
   }
 
-  return () => renderResource(entries, view);
+  return () => renderResource(entries, renderEntries);
 }

@@ -31,15 +31,15 @@ const firstYearOf = (annualPlan) => Number(annualPlan.starts_on.slice(0, 4));
  * @param {Unit} unit
  * @param {number} year
  */
-async function getAnnualPlans({ code }, year) {
+async function fetchAnnualPlans({ code }, year) {
   const all = (await getAll("/campaign/annual-plans", { query: { unit: code } })).filter(({ unit }) => unit === code);
-  const reads = all
+  const requests = all
     .filter((annualPlan) => touchesYear(annualPlan.starts_on, annualPlan.ends_on, year))
     .map(({ id = "" }) => get("/campaign/annual-plans/{plan_id}", { path: { plan_id: id }, query: {} }));
   const earlier = all.find(
     (annualPlan) => firstYearOf(annualPlan) < year && firstYearOf(annualPlan) >= year - MAX_YEARS_AHEAD,
   );
-  return { annualPlans: await Promise.all(reads), earlier };
+  return { annualPlans: await Promise.all(requests), earlier };
 }
 
 /**
@@ -47,7 +47,7 @@ async function getAnnualPlans({ code }, year) {
  * @param {Unit} unit
  * @param {number} year
  */
-async function idOf({ code }, year) {
+async function deriveAnnualPlanId({ code }, year) {
   // The last twelve digits of this UUID are eight from a hash of the unit's code, and four from the year.
   const hash = new DataView(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(code)));
   return `5a3e71c2-9d04-4b6f-8e15-${hash.getUint32(0).toString(16).padStart(8, "0")}${year}`;
@@ -63,7 +63,7 @@ function beginAnnualPlan(unit, year, earlier) {
   const title = t("annual_plan.begin_title", { year });
   const message = t("annual_plan.draft_about");
   return confirmAndMutate({ title, message, confirmLabel: t("annual_plan.begin"), isDestructive: false }, async () => {
-    const named = { id: await idOf(unit, year), title: name };
+    const named = { id: await deriveAnnualPlanId(unit, year), title: name };
     if (earlier) {
       const body = { ...named, years: year - firstYearOf(earlier) };
       await post("/campaign/annual-plans/{plan_id}/next", { path: { plan_id: earlier.id ?? "" }, body });
@@ -176,13 +176,13 @@ export default function editor(context) {
   const back = { label: t("plan.title"), href: addressInYear("/plan", year) };
   if (!canOwnAnnualPlan(unit))
     return () => messagePage(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.href));
-  const loaded = createResource(() => getAnnualPlans(unit, year));
-  const view = () =>
+  const loaded = createResource(() => fetchAnnualPlans(unit, year));
+  const renderContent = () =>
     renderResource(loaded, ({ annualPlans, earlier }) =>
       annualPlans.length
         ? annualPlans.map((annualPlan) => renderAnnualPlanCard(annualPlan, year))
         : renderNoAnnualPlan(unit, year, earlier),
     );
   const title = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
-  return () => page({ title, back }, html`${renderYearSteps(year)}${view()}`);
+  return () => page({ title, back }, html`${renderYearSteps(year)}${renderContent()}`);
 }

@@ -17,16 +17,16 @@ import { entryValues, renderEntryFields } from "./entries.js";
 const LEVELS = /** @type {const} */ (["branch", "district"]);
 
 /** @type {(entry: Pick<Entry, "id" | "plan_id">, body: Campaign["EntryChange"]) => Promise<unknown>} */
-const save = ({ plan_id, id = "" }, body) =>
+const patchEntry = ({ plan_id, id = "" }, body) =>
   patch("/campaign/annual-plans/{plan_id}/entries/{entry_id}", { path: { plan_id, entry_id: id }, body });
 
 /** @type {(entry: Entry, withdrawn: boolean) => Promise<void>} */
 export const setWithdrawn = (entry, withdrawn) =>
   runMutation(async () => {
-    await save(entry, { withdrawn });
+    await patchEntry(entry, { withdrawn });
     return {
       successMessage: t(withdrawn ? "annual_plan.withdrawn" : "annual_plan.restored"),
-      undo: () => save(entry, { withdrawn: !withdrawn }),
+      undo: () => patchEntry(entry, { withdrawn: !withdrawn }),
     };
   });
 
@@ -68,7 +68,7 @@ export function addEntry(annualPlan, year) {
         path: { plan_id: annualPlan.id ?? "" },
         body,
       });
-      return { successMessage: t("annual_plan.added"), undo: () => save(entry, { withdrawn: true }) };
+      return { successMessage: t("annual_plan.added"), undo: () => patchEntry(entry, { withdrawn: true }) };
     },
   });
 }
@@ -84,21 +84,21 @@ export function changeEntry(annualPlan, entry) {
     get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }),
   );
   /** @type {(fields: Fields, loaded: Campaign["TemplateWhole"]) => unknown} */
-  const renderMaterial = (fields, loaded) => html`
+  const renderTemplateVersion = (fields, loaded) => html`
     <p>${t("activities.template")}: <a href=${buildUrl(`/activities/templates/${template_id}`)}>${loaded.title}</a></p>
     ${loaded.latest > version ? fields.checkbox("template_version", t("annual_plan.latest"), { value: true, errorMessage: t("annual_plan.no_material") }) : null}`;
   return openFormDialog({
     title: t("annual_plan.change"),
     fields: (fields) =>
-      html`${renderEntryFields(fields, annualPlan, entry)}${renderResource(template, (loadedTemplate) => renderMaterial(fields, loadedTemplate))}`,
+      html`${renderEntryFields(fields, annualPlan, entry)}${renderResource(template, (loadedTemplate) => renderTemplateVersion(fields, loadedTemplate))}`,
     async save(values) {
       const newerVersion = values.isChecked("template_version") ? template.value?.latest : undefined;
       const { changes, earlier } = diffValues(
         { title, from, to, template_version: version },
         { ...entryValues(values), template_version: newerVersion || version },
       );
-      await save(entry, changes);
-      return { successMessage: t("annual_plan.changed"), undo: () => save(entry, earlier) };
+      await patchEntry(entry, changes);
+      return { successMessage: t("annual_plan.changed"), undo: () => patchEntry(entry, earlier) };
     },
   });
 }

@@ -1,4 +1,4 @@
-/** The templates that a unit can use. */
+/** The templates that a unit can use. A template is a reusable description of an activity, such as a study evening. */
 
 /** @import { Screen } from "../../../types.js" */
 import { getAll, post } from "../../../api/client.js";
@@ -20,7 +20,7 @@ import { addTemplate } from "./material.js";
  * `sprakkafe` for "Språkkafé".
  * @param {string} label
  */
-const wordOf = (label) =>
+const slugOf = (label) =>
   (
     label
       .toLowerCase()
@@ -30,13 +30,13 @@ const wordOf = (label) =>
   ).join("_");
 
 function addKind() {
-  const name = { maxLength: 40, apiNames: ["word"], hint: t("activities.kind_about") };
+  const options = { maxLength: 40, apiNames: ["word"], hint: t("activities.kind_about") };
   return openFormDialog({
     title: t("activities.new_kind"),
-    fields: (fields) => fields.input("label", t("activities.template.name"), name),
+    fields: (fields) => fields.input("label", t("activities.template.name"), options),
     async save(values) {
       const label = values.text("label");
-      await post("/campaign/activity-kinds", { body: { word: wordOf(label), label } });
+      await post("/campaign/activity-kinds", { body: { word: slugOf(label), label } });
       return { successMessage: t("activities.kind_added") };
     },
   });
@@ -80,8 +80,8 @@ export default function templatesScreen({ unit }) {
     icon: "plus",
   });
   const menuItems = [unit.kind === "party" && button(t("activities.new_kind"), addKind)];
-  const about = html`<small class="soft">${t("usage.about")}</small>`;
+  const usageNote = html`<small class="soft">${t("usage.about")}</small>`;
   const renderList = () =>
-    renderResource(templates, (all) => html`${table.render(all)}${all.length ? about : nothing}`);
+    renderResource(templates, (all) => html`${table.render(all)}${all.length ? usageNote : nothing}`);
   return () => page({ title: t("place.calendar"), actions, menuItems }, card({}, renderList()));
 }

@@ -97,6 +97,17 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     assert call(embedded, path)["status"] == "planned"
 
 
+def test_remote_activity_needs_a_place_to_become_physical(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    path = create_activity(embedded, unit, "Träff", "2040-05-03")
+    call(embedded, path, {"mode": "remote", "link": "https://example.org/traff"}, "PATCH")
+    sign_in(page, embedded, unit=unit)
+    page.goto(path)
+    press(page, "Ändra")
+    field(page, "Hur ses ni?").select_option("physical")
+    expect(page.get_by_role("dialog").locator("[name=place]")).to_have_attribute("required", "")
+
+
 def add_member(system: System, unit: str, name: str, **details: Any) -> str:
     member = {"unit": unit, "joined_on": "2020-01-01", "source": "digital", "name": name}
     return str(ok(system.call("POST", "membership", "/members", member | details))["id"])

@@ -127,8 +127,9 @@ function renderPlaceFields(fields, draft) {
   }
   const modes = MODES.map((value) => ({ value, label: t(`activities.mode.${value}`) }));
   // The API does not require a place, so a saved activity may lack one. The officer can then still change the rest.
-  const isSaved = Boolean(draft.id);
-  const isOptional = isSaved && draft.mode === "physical" && !draft.place;
+  // A remote activity has no place either, but it has a saved link, and needs a place in order to become physical.
+  const wasSavedWithoutPlace = Boolean(draft.id) && !draft.place && !draft.link;
+  const isOptional = wasSavedWithoutPlace && draft.mode === "physical";
   const placeOptions = { value: draft.place, isOptional, maxLength: 200, errorMessage: t("activities.impersonal") };
   const linkOptions = { value: draft.link, maxLength: 500, errorMessage: t("activities.invalid_link") };
   return html`

@@ -6,6 +6,7 @@ import { formatDay } from "../../../web/texts/formats.js";
 // The table imports the session, which needs more of the browser than `browser.mjs` provides.
 globalThis.addEventListener = () => {};
 document.addEventListener = () => {};
+globalThis.setInterval = () => {}; // The session's timer would keep this process alive.
 const { renderComparison } = await import("../../../web/screens/members/duplicates/details.js");
 const { cacheNames } = await import("../../../web/ui/unit_name.js");
 cacheNames([{ code: "1280", name: "Malmö" }]);

@@ -92,7 +92,7 @@ const CALLS = {
       help: "officers/welcome#make-the-calls",
       scope: "membership:welcome",
       tab: "tab.calls",
-      count: async (unit) => (await import("./screens/calls/counts.js")).count(unit),
+      count: async (unit) => (await import("./screens/calls/counts.js")).fetchCallCount(unit),
       screen: () => import("./screens/calls/page.js"),
     },
     {
@@ -102,7 +102,7 @@ const CALLS = {
       scope: "membership:write",
       tab: "applications.title",
       isOptional: true,
-      count: async (unit) => (await import("./screens/calls/applications/count.js")).count(unit),
+      count: async (unit) => (await import("./screens/calls/applications/count.js")).fetchApplicationCount(unit),
       screen: () => import("./screens/calls/applications/page.js"),
     },
   ],
@@ -129,7 +129,7 @@ const MEMBERS = {
       help: "officers/fees#record-a-payment",
       scope: "membership:fees",
       tab: "fees.title",
-      count: async (unit) => (await import("./screens/members/fees/count.js")).count(unit),
+      count: async (unit) => (await import("./screens/members/fees/count.js")).fetchUnpaidCount(unit),
       screen: () => import("./screens/members/fees/page.js"),
     },
     {
@@ -242,7 +242,7 @@ const CONSULTATIONS = {
       help: "officers/consultations#ask-a-quick-question",
       scope: "membership:organise mail:send",
       tab: "consultations.title",
-      count: async (unit) => (await import("./screens/consultations/count.js")).count(unit),
+      count: async (unit) => (await import("./screens/consultations/count.js")).fetchUnansweredCount(unit),
       screen: () => import("./screens/consultations/page.js"),
     },
     {
@@ -252,7 +252,7 @@ const CONSULTATIONS = {
       scope: "membership:organise mail:send",
       tab: "tab.proposals",
       isOptional: true,
-      count: async (unit) => (await import("./screens/consultations/proposals/count.js")).count(unit),
+      count: async (unit) => (await import("./screens/consultations/proposals/count.js")).fetchInboxCount(unit),
       screen: () => import("./screens/consultations/proposals/page.js"),
     },
     {
@@ -303,7 +303,7 @@ const CALENDAR = {
       help: "officers/activities#see-what-is-planned",
       scope: "campaign:activities",
       tab: "activities.title",
-      count: async (unit) => (await import("./screens/calendar/count.js")).count(unit),
+      count: async (unit) => (await import("./screens/calendar/count.js")).fetchWaitingCount(unit),
       screen: () => import("./screens/calendar/page.js"),
     },
     {
@@ -371,7 +371,7 @@ const TRAINING = {
       scope: "training:write",
       ...(OWES_COURSES && {
         tab: "tab.owed",
-        count: async (unit) => (await import("./screens/training/count.js")).count(unit),
+        count: async (unit) => (await import("./screens/training/count.js")).fetchOwedCount(unit),
       }),
       screen: () => import("./screens/training/page.js"),
     },

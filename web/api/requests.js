@@ -232,7 +232,7 @@ export const hasErrorCode = (error, ...codes) => error instanceof ApiError && co
  * @param {unknown} error
  * @param {"unauthorized" | "access_ended"} code
  */
-export const isAboutSession = (error, code) =>
+export const isTokenRefusal = (error, code) =>
   error instanceof ApiError && error.path.endsWith("/token") && error.code === code;
 
 /** A phone's token is valid for ten minutes. */
@@ -274,7 +274,7 @@ async function fetchToken() {
  * @param {(session: Access["TokenResponse"]) => unknown} onSession
  * @param {Parameters<typeof request>} parts
  */
-export async function sendSigned(onSession, ...[path, body, headers, method]) {
+export async function sendAsPhone(onSession, ...[path, body, headers, method]) {
   if (isTokenDue()) await onSession(await renewToken());
   try {
     return await send(path, body, { Authorization: `Bearer ${phone.token}`, ...headers }, method);
@@ -291,7 +291,7 @@ export async function sendSigned(onSession, ...[path, body, headers, method]) {
  * @param {string} path
  * @param {unknown} body
  */
-export async function sendSignedAtOnce(path, body) {
+export async function sendAsPhoneAtOnce(path, body) {
   if (!phone.token) throw new ServiceUnavailableError();
   const headers = { Authorization: `Bearer ${phone.token}` };
   const response = await fetchOrFail(path, JSON.stringify(body), headers, { method: "POST", keepalive: true });

@@ -19,7 +19,7 @@ import { programme } from "../texts/programme.js";
 /** @import { Grant } from "./token.js" */
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 import { get } from "./client.js";
-import { ApiError, isAboutSession, send } from "./requests.js";
+import { ApiError, isTokenRefusal, send } from "./requests.js";
 import {
   claimsOf,
   continueGrant,
@@ -67,7 +67,7 @@ export const isShareLinkUser = (session) => session.method === null;
  * Whether the error shows that nobody is signed in on this browser, because a grant was refused.
  * @param {unknown} error
  */
-const isSignedOut = (error) => isAboutSession(error, "unauthorized");
+const isSignedOut = (error) => isTokenRefusal(error, "unauthorized");
 
 /** @param {string} code */
 export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
@@ -262,7 +262,7 @@ export const hasScope = (scopes, scope) => scopes.some((held) => held === scope 
  * As `hasScope`, for the page's own session.
  * @param {string} scope
  */
-export const holdsScope = (scope) => pinned !== null && hasScope(sessionOf(pinned).scopes, scope);
+export const sessionHasScope = (scope) => pinned !== null && hasScope(sessionOf(pinned).scopes, scope);
 
 /** Opens the page for signing in, which leads back here. */
 export function goToSignIn() {

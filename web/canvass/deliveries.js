@@ -5,7 +5,7 @@
  * therefore never waits for an earlier one, from this tab or another.
  */
 
-import { ServiceUnavailableError, sendSigned, sendSignedAtOnce } from "../api/requests.js";
+import { ServiceUnavailableError, sendAsPhone, sendAsPhoneAtOnce } from "../api/requests.js";
 import { isOwnTap, log, syncLog, updateLog } from "./queue.js";
 
 /** @import { Item, Tap } from "./types.js" */
@@ -36,7 +36,7 @@ export async function sendQueue(onSession, mustWait = () => false) {
   while (true) {
     const items = sendableItems().slice(0, BATCH_SIZE);
     if (!items.length) return;
-    await settle(items, await sendSigned(onSession, PATH, { items }));
+    await settle(items, await sendAsPhone(onSession, PATH, { items }));
   }
 }
 
@@ -56,7 +56,7 @@ export async function sendBeforeLeaving() {
   if (!items.length) return;
   keepaliveBytes += bytes;
   try {
-    await settle(items, await sendSignedAtOnce(PATH, { items }));
+    await settle(items, await sendAsPhoneAtOnce(PATH, { items }));
   } finally {
     keepaliveBytes -= bytes;
   }

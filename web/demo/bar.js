@@ -9,7 +9,7 @@ import { loadOrganisation } from "../ui/organisation.js";
 /** @import { Session } from "../types.js" */
 import { loadStyles, rerender } from "../ui/render.js";
 import { refetchAll } from "../ui/resource.js";
-import { chooseRole, demo, describeProgress, describeRole, followDemo } from "./roles.js";
+import { chooseRole, demo, describeProgress, describeRole, loadDemoRoles } from "./roles.js";
 
 /** Loading a screen's data more often would slow the demo down. */
 const RELOAD_STEP = 0.2;
@@ -20,7 +20,7 @@ const CACHE_MS = 1500;
 let progressAtLastLoad = demo.progress;
 
 export async function loadDemoBar() {
-  await Promise.all([loadStyles(new URL("bar.css", import.meta.url)), followDemo(onChange).catch(() => {})]);
+  await Promise.all([loadStyles(new URL("bar.css", import.meta.url)), loadDemoRoles(onChange).catch(() => {})]);
   progressAtLastLoad = demo.progress;
 }
 

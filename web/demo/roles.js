@@ -93,7 +93,7 @@ async function fetchRoles() {
  *
  * @param {() => void} listener Is called after each later change of `demo`.
  */
-export async function followDemo(listener) {
+export async function loadDemoRoles(listener) {
   onChange = listener;
   await fetchRoles();
   pollUntilReady();

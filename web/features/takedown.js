@@ -1,6 +1,6 @@
 /** The button with which a chair takes down a published text. */
 
-import { holdsScope } from "../api/session.js";
+import { sessionHasScope } from "../api/session.js";
 import { t } from "../texts/app/index.js";
 import { programme } from "../texts/programme.js";
 import { openFormDialog } from "../ui/form.js";
@@ -16,7 +16,7 @@ export const isRemoved = (text) => programme.removed.includes(text ?? "");
  * @param {(body: {part: string}) => Promise<unknown>} send
  */
 export function renderTakedownButton(consequence, parts, send) {
-  if (!holdsScope("membership:appoint")) return false;
+  if (!sessionHasScope("membership:appoint")) return false;
   const title = t("takedown.title");
   const choices = [...parts, ["all", t("takedown.all")]].map(([value = "", label = ""]) => ({ value, label }));
   const ask = () =>

@@ -29,7 +29,7 @@ import {
   newId,
   pageData,
   rememberVisitor,
-  showStep,
+  showTemplate,
   textOf,
   updateValues,
 } from "./view.js";
@@ -184,7 +184,7 @@ function askForCode(submission) {
   pending.write(submission);
   const { email, isOverLimit } = submission;
   // The last two values hide any warning that `previewLink` has shown.
-  showStep(STEP.enterCode, { email, isOverLimit, isBadLink: false, isLinkUnread: false });
+  showTemplate(STEP.enterCode, { email, isOverLimit, isBadLink: false, isLinkUnread: false });
   checkMailStatus();
 }
 
@@ -248,7 +248,7 @@ actions.haveCode = () => askForCode({ token: newId(), at: Date.now() });
 
 actions.startAgain = () => {
   pending.write(null);
-  showStep(STEP.first);
+  showTemplate(STEP.first);
 };
 
 /**
@@ -273,7 +273,7 @@ async function previewLink(form_id, code) {
   const token = newId();
   // The step's button submits the form "link", in which the code is already filled in.
   forms.link = (form) => sendConfirmation({ token, code: codeDigitsOf(form), form_id }, preview.email);
-  showStep(STEP.confirmLink, { ...preview, place: preview.unit_name });
+  showTemplate(STEP.confirmLink, { ...preview, place: preview.unit_name });
   const codeInGroupsOfFour = code.replace(/(\d{4})(?=\d)/g, "$1 ");
   fieldOf(findForm("link"), "code")?.setAttribute("value", codeInGroupsOfFour);
 }
@@ -289,7 +289,7 @@ function finishIfConfirmedInOtherTab() {
   pending.write(null);
   if (isPetition) thankSigner();
   // Only the other tab knows whether the visitor has joined or awaits approval.
-  else showStep(STEP.resultByMail);
+  else showTemplate(STEP.resultByMail);
 }
 
 /** When the page loads, this opens the step for a mailed link, or else the step at which the visitor left the page. */
@@ -309,7 +309,7 @@ export async function resumeConfirming() {
 async function thankSigner() {
   lastAttempt = NO_ATTEMPT;
   // The page was rendered with a count that lacks this signature, so no count is shown until a new one has come.
-  showStep(STEP.signed, { count: null });
+  showTemplate(STEP.signed, { count: null });
   /** @type {Membership["PetitionResponse"] | null} */
   const petition = await callApi(`/membership/petitions/${petitionId}`).catch(() => null);
   if (!petition) return;
@@ -327,7 +327,7 @@ async function thankSigner() {
 function showStepWithBranch(step, unit, values) {
   const branchName = mainForm && findBranchName(mainForm, unit);
   const branchPagePath = `${pageData.addresses.meet}/${unit}`;
-  showStep(step, { place: branchName, meetPath: branchPagePath, ...values });
+  showTemplate(step, { place: branchName, meetPath: branchPagePath, ...values });
 }
 
 /**

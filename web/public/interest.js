@@ -36,7 +36,7 @@ import {
   pageData,
   Refusal,
   rememberVisitor,
-  showStep,
+  showTemplate,
   textOf,
   updateValues,
 } from "./view.js";
@@ -93,7 +93,7 @@ function storeReceiptAndThank(form, { token, unit, mustConfirmEmail }) {
   const earlierReceipts = stored.receipts.read() ?? [];
   stored.receipts.write([receipt, ...earlierReceipts]);
   const branchName = findBranchName(form, unit) || pageData.place;
-  showStep(STEP.thanks, { place: branchName });
+  showTemplate(STEP.thanks, { place: branchName });
 }
 
 forms.interest = async (form) => {
@@ -146,7 +146,7 @@ forms.invited = async (form) => {
   } catch (error) {
     if (!hasErrorCode(error, "not_found")) throw error;
     // The token is not valid, so say that, and offer the ordinary form.
-    return showStep(STEP.first, { isInvited: false, isBadLink: true });
+    return showTemplate(STEP.first, { isInvited: false, isBadLink: true });
   }
   storeReceiptAndThank(form, { token: null, unit: pageData.unit ?? "", mustConfirmEmail: false });
 };
@@ -162,8 +162,8 @@ actions.askForCall = (button) => {
   const joiningForm = findForm("join");
   // The browser's "Back" leaves the form, as it would close a dialog.
   history.pushState(null, "");
-  addEventListener("popstate", () => showStep(STEP.first), { once: true });
-  showStep(STEP.callForm);
+  addEventListener("popstate", () => showTemplate(STEP.first), { once: true });
+  showTemplate(STEP.callForm);
   const callForm = findForm("interest");
   // A button can give the form a wish of its own, with the receipt's title for that wish.
   const { wish, title } = button.dataset;
@@ -207,6 +207,6 @@ afterUpdate.push(showSignedUpTags, showReceipts);
 export function resumeSignup() {
   const activityId = findForm("interest")?.dataset.activity;
   if (!activityId) return;
-  if (hasSignedUpFor(activityId)) showStep(STEP.thanks);
+  if (hasSignedUpFor(activityId)) showTemplate(STEP.thanks);
   else updateValues({ isInvited: Boolean(readInvitationToken()) });
 }

@@ -5,7 +5,7 @@
  *
  * The server has rendered every text, from `services/access/public_pages/templates`. A page shows one step at a time in
  * `<main>`. The first step is there from the start, and each later step, such as the thanks, is a `<template>`.
- * `showStep` changes the step, and `updateValues` writes values into it.
+ * `showTemplate` changes the step, and `updateValues` writes values into it.
  *
  * The other scripts register their behaviour in `actions`, `forms` and `afterUpdate`. `main.js` listens to the DOM, and
  * calls an action on a click, and `submit` when a form is submitted.
@@ -175,7 +175,7 @@ export function updateValues(values = {}) {
  * @param {string | null} templateId Null shows the first step.
  * @param {Values} [values]
  */
-export function showStep(templateId, values) {
+export function showTemplate(templateId, values) {
   const elements = templateId ? [cloneTemplate(templateId)] : firstStep;
   main.replaceChildren(...elements);
   updateValues(values);

@@ -43,7 +43,7 @@ export function formatDay(when) {
  * The earliest day that a day, a month, a year or an unknown date may mean.
  * @param {string | null} date
  */
-export const firstDay = (date) => `${date ?? "1900"}-01-01`.slice(0, 10);
+export const earliestDay = (date) => `${date ?? "1900"}-01-01`.slice(0, 10);
 
 /**
  * `tisdag 22 september`, with the year unless it is this one.
@@ -73,7 +73,7 @@ export const formatInstant = (when) => `${formatDay(when)} ${formatTime(when)}`;
 export const dayOf = (when) => wallClock(when).slice(0, 10);
 
 /**
- * The time as time fields write it: `18:00`.
+ * The time fields write it: `18:00`.
  * @param {When} when
  */
 export const timeOf = (when) => wallClock(when).slice(11, 16);

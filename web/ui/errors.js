@@ -1,7 +1,7 @@
 /** Errors as sentences in the user's language. */
 
 import { PasskeyError } from "../api/passkeys.js";
-import { ApiError, isAboutSession, ServiceUnavailableError } from "../api/requests.js";
+import { ApiError, isTokenRefusal, ServiceUnavailableError } from "../api/requests.js";
 import { isTextKey, t } from "../texts/common/index.js";
 import { html } from "./html.js";
 
@@ -38,7 +38,7 @@ export function describeError(error) {
     reportError(error);
     return t("error.refused");
   }
-  if (isAboutSession(error, "unauthorized"))
+  if (isTokenRefusal(error, "unauthorized"))
     return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
   const key = `refusal.${error.code}`;
   if (error.code !== "invalid" && isTextKey(key)) return t(key);

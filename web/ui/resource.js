@@ -10,7 +10,7 @@
  */
 
 import { whenReadsAnswered } from "../api/client.js";
-import { isAboutSession, ServiceUnavailableError } from "../api/requests.js";
+import { isTokenRefusal, ServiceUnavailableError } from "../api/requests.js";
 import { leaveEndedSession } from "../api/session.js";
 import { t } from "../texts/common/index.js";
 import { describeError } from "./errors.js";
@@ -73,7 +73,7 @@ export function createStaticResource(fetchValue) {
     resource.error = result.status === "rejected" ? result.reason : null;
     if (resource.error instanceof ServiceUnavailableError) retryTimer = setTimeout(refetch, RETRY_MS);
     else resource.value = result.status === "fulfilled" ? result.value : undefined;
-    const hasSessionEnded = isAboutSession(resource.error, "unauthorized");
+    const hasSessionEnded = isTokenRefusal(resource.error, "unauthorized");
     if (hasSessionEnded) leaveEndedSession();
     rerender();
   }

@@ -8,7 +8,7 @@ import { html, nothing } from "../../ui/html.js";
 import { button, card } from "../../ui/layout.js";
 import { loadOrganisation, logoImage, organisation } from "../../ui/organisation.js";
 import { mount, rerender } from "../../ui/render.js";
-import { demo, describeProgress, followDemo } from "../roles.js";
+import { demo, describeProgress, loadDemoRoles } from "../roles.js";
 import { createCatalogueView } from "./catalogue.js";
 import { renderLanes } from "./lanes.js";
 import { state } from "./state.js";
@@ -50,7 +50,7 @@ async function onProgress() {
 }
 
 document.body.replaceChildren();
-await Promise.all([loadOrganisation(), followDemo(onProgress).catch(() => {})]);
+await Promise.all([loadOrganisation(), loadDemoRoles(onProgress).catch(() => {})]);
 if (IS_CATALOGUE) {
   const renderCatalogue = createCatalogueView();
   mount(() => renderDemoPage(t("events.catalogue"), t("events.catalogue_about"), renderCatalogue()));

@@ -171,7 +171,9 @@ function renderAudienceFields(fields, draft) {
 export function renderTemplateField(fields, draft, templates) {
   if (!templates.length) return nothing;
 
-  /** @param {string} id Empty for no template. */
+  /**
+   * @param {string} id Empty for no template.
+   */
   function chooseTemplate(id) {
     const template = templates.find((candidate) => candidate.id === id);
     // A template's title replaces an empty title, or another template's, but never one that the officer has typed.
@@ -193,7 +195,9 @@ export function renderTemplateField(fields, draft, templates) {
  * @param {Draft} draft
  */
 export function renderRepeatFields(fields, draft) {
-  /** @param {string} value Empty if the activity does not repeat. */
+  /**
+   * @param {string} value Empty if the activity does not repeat.
+   */
   function chooseInterval(value) {
     const every = INTERVALS.find((interval) => interval === value);
     updateDraft(draft, { every });

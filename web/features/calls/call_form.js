@@ -10,7 +10,7 @@
 /** @import { Answer, Entry } from "./entries.js" */
 import { getAll, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { addDays, firstDay, formatPhone, today } from "../../texts/formats.js";
+import { addDays, earliestDay, formatPhone, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { ValidationError } from "../../ui/errors.js";
 import { Form } from "../../ui/form.js";
@@ -38,7 +38,7 @@ function answersFor({ member }) {
 }
 
 /** @param {Person["member"]} member */
-const isNew = (member) => Boolean(member && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS));
+const isNew = (member) => Boolean(member && earliestDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS));
 
 export class CallForm {
   /** Empty until the caller chooses. A new member's other entries can be saved without an answer. */

@@ -98,7 +98,7 @@ export const readPeriod = (values) => ({
  * @param {string} id The consultation's id.
  * @param {string} unit The unit's code.
  */
-export const inviteMembers = (id, unit) =>
+export const inviteToConsultation = (id, unit) =>
   post("/mail/invitations", { body: { id, unit, kind: "consultation", about_id: id } });
 
 /**
@@ -111,7 +111,7 @@ export const inviteMembers = (id, unit) =>
  */
 export async function finishOpening(id, unit, values) {
   // `allSettled` ignores a failed invitation. The consultation is open all the same, and its page offers to send the mail.
-  if (values.isChecked("mail")) await Promise.allSettled([inviteMembers(id, unit)]);
+  if (values.isChecked("mail")) await Promise.allSettled([inviteToConsultation(id, unit)]);
   return navigateWithToast(buildUrl(`/consultations/${id}`), t("consultations.asked"));
 }
 

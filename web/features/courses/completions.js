@@ -159,7 +159,7 @@ function completionForm(session, participants, close) {
 }
 
 /** @param {string} session_id */
-export function openCompletions(session_id) {
+export function openCompletionsDialog(session_id) {
   const loaded = createStaticResource(() =>
     Promise.all([
       get("/training/sessions/{session_id}", { path: { session_id } }),

@@ -1,7 +1,7 @@
 /** What a dialog that offers a course shows while there is no session to offer. */
 
 /** @import { Resource } from "../../ui/resource.js" */
-import { holdsScope } from "../../api/session.js";
+import { sessionHasScope } from "../../api/session.js";
 import { t } from "../../texts/app/index.js";
 import { button, emptyState } from "../../ui/layout.js";
 
@@ -12,7 +12,7 @@ import { button, emptyState } from "../../ui/layout.js";
  * @param {string} [kind] The kind of course that is to be offered.
  */
 export function renderNoSession(unit, sessions, kind) {
-  if (!holdsScope("training:write")) return emptyState(t("invite.none.course"));
+  if (!sessionHasScope("training:write")) return emptyState(t("invite.none.course"));
   async function plan() {
     const { planSession } = await import("./session_form.js");
     await planSession({ code: unit }, { kind, staysOnPage: true });

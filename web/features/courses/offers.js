@@ -28,7 +28,8 @@ import { sessionChoice } from "./words.js";
 
 /** @typedef {"invite" | "talked" | "enrol"} Way */
 /**
- * @typedef {object} Selection The members who are to get an offer.
+ * The members who are to get an offer.
+ * @typedef {object} Selection
  * @property {string} unit
  * @property {string} kind The kind of training.
  * @property {string[]} chosen The members' ids.
@@ -36,7 +37,8 @@ import { sessionChoice } from "./words.js";
  * @property {(way: Way) => void} [onDone] Called when the offer has been saved.
  */
 /**
- * @typedef {object} MemberList The list in which the members are selected.
+ * The list in which the members are selected.
+ * @typedef {object} MemberList
  * @property {"owed" | "late" | "due_this_year" | "offered"} stage Which list it is. The members in "offered" have had
  *   an offer but have not taken the course, and those in the other lists still wait for an offer.
  * @property {() => void} chooseAll
@@ -48,9 +50,9 @@ export function renderOfferButtons(selection) {
   // Recording a conversation only serves to count an offer, which is pointless if the members have had one.
   const needsOffer = selection.stage !== "offered";
   const buttons = html`<b>${t("courses.chosen", { count })}</b>
-    ${button(t("courses.way.invite"), () => openOffer("invite", selection), { variant: "primary", icon: "mail" })}
-    ${needsOffer ? button(t("courses.way.talked"), () => openOffer("talked", selection)) : nothing}
-    ${button(t("courses.way.enrol"), () => openOffer("enrol", selection))}`;
+    ${button(t("courses.way.invite"), () => openOfferDialog("invite", selection), { variant: "primary", icon: "mail" })}
+    ${needsOffer ? button(t("courses.way.talked"), () => openOfferDialog("talked", selection)) : nothing}
+    ${button(t("courses.way.enrol"), () => openOfferDialog("enrol", selection))}`;
   const hint = html`<p class="soft">${t("courses.choose_members")}</p>
     ${button(t("courses.choose_all"), selection.chooseAll)}`;
   return html`<div class="toolbar list-actions ${count ? "chosen" : ""}">${count ? buttons : hint}</div>`;
@@ -62,7 +64,7 @@ export function renderOfferButtons(selection) {
  * @param {Way} way
  * @param {Selection} selection
  */
-export function openOffer(way, { unit, kind, chosen: memberIds, sessions: fetchSessions, onDone }) {
+export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: fetchSessions, onDone }) {
   const sessions = createStaticResource(fetchSessions);
   // The ids are made once, so that a second attempt saves nothing twice.
   const invitationId = newId();

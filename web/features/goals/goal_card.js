@@ -120,7 +120,7 @@ export function hasSomethingToShow(goal) {
  * @template {{members?: number, value: number | null}} UnitResult
  * @param {UnitResult[]} results
  */
-export function withMembers(results) {
+export function withoutEmptyUnits(results) {
   // Until the party has imported its member register, no unit has members, so that says nothing about a unit.
   const isRegisterImported = results.some((result) => result.members);
   if (!isRegisterImported) return results;
@@ -349,14 +349,14 @@ export function renderCarriedNote(year) {
  * itself, which the screens call "Own target". If the unit has no given target, its `target` is that local target.
  * @param {Partial<Pick<Goal, "target_from">>} goal
  */
-export const isJudgedByOwnTarget = ({ target_from }) => target_from === "local";
+export const isJudgedByLocalTarget = ({ target_from }) => target_from === "local";
 
 /**
  * Renders "Own target" for a figure such as "0 of 12", if the 12 is the local target.
  * @param {Partial<Pick<Goal, "target_from">>} goal
  */
 export function renderLocalTargetMark(goal) {
-  if (!isJudgedByOwnTarget(goal)) return nothing;
+  if (!isJudgedByLocalTarget(goal)) return nothing;
   return html`<small class="detail">${t("goals.local_target")}</small>`;
 }
 
@@ -366,7 +366,7 @@ export function renderLocalTargetMark(goal) {
  */
 export function renderLocalTarget(goal) {
   if (!goal.local_target) return nothing;
-  const number = isJudgedByOwnTarget(goal) ? nothing : html`: <b>${formatValue(goal, goal.local_target)}</b>`;
+  const number = isJudgedByLocalTarget(goal) ? nothing : html`: <b>${formatValue(goal, goal.local_target)}</b>`;
   return html`<small class="nowrap">${t("goals.local_target")}${number}</small>`;
 }
 
@@ -377,7 +377,7 @@ export function renderLocalTarget(goal) {
  * departures (a ceiling) become 25. The server judges the status by this value, so the bar uses it too.
  * @param {Result} result
  */
-export function withoutLapsed({ kind, value, lapsed = 0 }) {
+export function valueAfterLapses({ kind, value, lapsed = 0 }) {
   const current = value ?? 0;
   return kind === "ceiling" ? current + lapsed : current - lapsed;
 }
@@ -399,7 +399,7 @@ export function renderLapseNote({ kind, lapsed, provisional }) {
 /** @param {Result} result */
 export function renderGoalBar(result) {
   if (!result.target || result.value === null || result.yes_or_no) return nothing;
-  const progress = withoutLapsed(result) / result.target;
+  const progress = valueAfterLapses(result) / result.target;
   return bar(progress, { isBehind: isBehind(result) });
 }
 

@@ -46,7 +46,7 @@ export function loadScoreboard(query) {
  * @param {() => Promise<T>} fetchValue
  * @returns {(values: unknown) => Resource<T>}
  */
-export function loadFollowing(fetchValue) {
+export function createDependentLoader(fetchValue) {
   /** @type {Resource<T> | undefined} */
   let resource;
   let loadedFor = "";

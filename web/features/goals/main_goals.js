@@ -29,7 +29,7 @@ import {
   renderLapseNote,
   renderLocalTarget,
 } from "./goal_card.js";
-import { loadFollowing, renderFreshnessNotice } from "./live_scoreboard.js";
+import { createDependentLoader, renderFreshnessNotice } from "./live_scoreboard.js";
 import { isEarlyInYear, renderMonthBars } from "./months.js";
 import { t } from "./texts/index.js";
 
@@ -123,7 +123,7 @@ const mainGoalsOf = (scoreboard) => scoreboard.goals.filter((goal) => goal.main)
  * Returns the functions that render the cards and word the past week. They share each goal's points.
  * @param {Resource<Scoreboard>} scoreboardResource The caller keeps it up to date.
  */
-export function mainGoals(scoreboardResource) {
+export function createMainGoalCards(scoreboardResource) {
   /**
    * A loader for each goal's key. It fetches the goal's points at its first call, and again whenever it is called with
    * other dependencies than the last time.
@@ -140,7 +140,7 @@ export function mainGoals(scoreboardResource) {
     let loader = loaders.get(goal.key);
     if (!loader) {
       // The loader may run again long after this call, when `scoreboard` is out of date, so it prefers the latest one.
-      loader = loadFollowing(() => fetchPoints(scoreboardResource.value ?? scoreboard, goal));
+      loader = createDependentLoader(() => fetchPoints(scoreboardResource.value ?? scoreboard, goal));
       loaders.set(goal.key, loader);
     }
     const dependencies = [goal.value, scoreboard.as_of];

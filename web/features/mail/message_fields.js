@@ -3,7 +3,7 @@
 /** @import { Fields } from "../../ui/fields.js" */
 import { post } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
-import { holdsScope } from "../../api/session.js";
+import { sessionHasScope } from "../../api/session.js";
 import { formatInstant, instantOf } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
@@ -151,7 +151,7 @@ export class MessageFields {
           ${button(t("mailings.preview"), () => this.#preview(), controlOptions)}
         </div>
       </div>
-      ${this.#renderFilesField(fields)} ${holdsScope("mail:send") ? this.#renderTimeField(fields) : nothing} ${this.renderReplyNotice()}`;
+      ${this.#renderFilesField(fields)} ${sessionHasScope("mail:send") ? this.#renderTimeField(fields) : nothing} ${this.renderReplyNotice()}`;
   }
 
   /** @param {Fields} fields */

@@ -39,7 +39,7 @@ export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
 const CHOICES = /** @type {const} */ ([...MAIL_LISTS, "board", "holders", "prospects"]);
 
 /** Returns the options of a form's menu of recipients. */
-export function listChoices(withProspects = true) {
+export function recipientChoices(withProspects = true) {
   const choices = withProspects ? CHOICES : CHOICES.filter((choice) => choice !== "prospects");
   return choices.map((value) => ({ value, label: t(`mailings.list.${value}`) }));
 }
@@ -117,7 +117,7 @@ export const draftKey = (session) => `mailing:${session.subject}`;
  * @param {Selection} selection
  * @param {LeftOut[]} leftOut The form shows these beside the selection.
  */
-export function writeTo(session, unit, selection, leftOut = []) {
+export function openMailingForm(session, unit, selection, leftOut = []) {
   const draft = JSON.parse(sessionStorage.getItem(draftKey(session)) ?? "{}");
   sessionStorage.setItem(draftKey(session), JSON.stringify({ ...draft, selection, leftOut }));
   location.assign(buildUrl("/mailings/new", { unit }));

@@ -53,7 +53,7 @@ function unionIn(values, before) {
 }
 
 /** @type {(values: Values, before: Background) => Background} */
-export const backgroundIn = (values, before) => ({
+export const readBackgroundFields = (values, before) => ({
   birth_date: values.optional("birth_date"),
   gender: GENDERS.find((gender) => gender === values.text("gender")) ?? null,
   union: isInUse("union") ? unionIn(values, before.union) : before.union,

@@ -19,7 +19,7 @@ export function whomToAsk(people, address) {
 }
 
 /** @param {Parameters<typeof whomToAsk>} contacts */
-export function renderAskLine(...contacts) {
+export function renderContactLine(...contacts) {
   const person = whomToAsk(...contacts);
   return person ? html`<span class="way">${t("me.ask")} ${person}</span>` : nothing;
 }

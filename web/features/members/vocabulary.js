@@ -53,4 +53,6 @@ export class Vocabulary {
  * @param {string[]} own
  * @param {string[]} checked
  */
-export const wordsAfter = (own, checked) => [...new Set([...own.filter((word) => checked.includes(word)), ...checked])];
+export const checkedInStoredOrder = (own, checked) => [
+  ...new Set([...own.filter((word) => checked.includes(word)), ...checked]),
+];

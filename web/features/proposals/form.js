@@ -43,7 +43,7 @@ export function propose(send, { about, successMessage }) {
  * For the page of a meeting that has begun, as its leader or an officer sees it.
  * @param {Send} send
  */
-export function renderMeetingCard(send) {
+export function renderProposalFormCard(send) {
   const texts = { about: t("proposals.meeting.who_sees"), successMessage: t("proposals.meeting.sent") };
   return card(
     { title: t("proposals.meeting.title") },

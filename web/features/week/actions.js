@@ -10,7 +10,7 @@ import { runMutation } from "../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { COURSE_PURPOSES, withNames } from "../courses/names.js";
-import { openOffer } from "../courses/offers.js";
+import { openOfferDialog } from "../courses/offers.js";
 import { nearestFirst } from "../courses/words.js";
 import { openAppointment } from "../roles/appoint.js";
 import { displayName } from "../roles/cells.js";
@@ -39,7 +39,7 @@ export async function inviteToMemberEducation({ code: unit }) {
     chosen = named.map(({ member_id }) => member_id);
   });
   const sessions = async () => nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), KIND);
-  if (chosen.length) await openOffer("invite", { unit, kind: KIND, chosen, sessions });
+  if (chosen.length) await openOfferDialog("invite", { unit, kind: KIND, chosen, sessions });
 }
 
 /**

@@ -99,8 +99,8 @@ async function openFormFor(toDo, unit) {
   // Only `record_completions` has `sessions`. It is one object, which sums up the course sessions whose results are not
   // recorded, and has the id of one of them.
   if (toDo.sessions) {
-    const { openCompletions } = await import("../courses/completions.js");
-    return openCompletions(toDo.sessions.session_id);
+    const { openCompletionsDialog } = await import("../courses/completions.js");
+    return openCompletionsDialog(toDo.sessions.session_id);
   }
   if (kind === "remind_of_fee") {
     const { openReminder } = await import("../mail/fee_reminder.js");

@@ -3,7 +3,7 @@
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
 import { newId } from "../../api/requests.js";
 import { displayName, ROLE_PURPOSES } from "../../features/roles/cells.js";
-import { firstDay, today } from "../../texts/formats.js";
+import { earliestDay, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { chooseMember, startRole } from "./held_roles.js";
@@ -24,7 +24,7 @@ export async function recordElection(unit) {
     fields: (f) => html`
       ${f.input("title", t("roles.role"), title)}
       ${f.choices("sphere", t("nominations.sphere"), spheres, {})}
-      ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
+      ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: earliestDay(member.joined_on), max: today() })}
       ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, errorMessage: t("nominations.until_invalid") })}
       <p class="soft">${t("nominations.no_rights")}</p>`,
     formatError: ({ code }) => (code === "role_taken" ? t("nominations.refused.taken") : undefined),

@@ -3,7 +3,7 @@
 /** @import { Screen, Session } from "../../types.js" */
 /** @import { PageData } from "./activity_cards.js" */
 import { get, post } from "../../api/client.js";
-import { holdsScope } from "../../api/session.js";
+import { sessionHasScope } from "../../api/session.js";
 import { changeActivity, copyActivity } from "../../features/activities/activity_form.js";
 import { hasRule } from "../../features/activities/details.js";
 import { isRemoved, renderTakedownButton } from "../../features/takedown.js";
@@ -14,7 +14,7 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { activityStage, hasActivityBegun, loadRelated, renderActivityCards } from "./activity_cards.js";
 import { reportAttendance } from "./attendance.js";
-import { inviteMembers } from "./invite.js";
+import { inviteToActivity } from "./invite.js";
 import { cancelActivity, removeReport, restoreActivity } from "./outcomes.js";
 import { createActivityPictureView } from "./picture.js";
 import { t } from "./texts/index.js";
@@ -71,7 +71,7 @@ function backLink(activity) {
  * @param {Activity} activity
  */
 function renderRollButton({ kind, unit, starts_at, board_only }) {
-  if (!hasRule(kind, "decides") || board_only || !holdsScope("membership:roll")) return nothing;
+  if (!hasRule(kind, "decides") || board_only || !sessionHasScope("membership:roll")) return nothing;
   return button(t("roll.title"), buildUrl("/members/voting-roll", { unit, day: dayOf(starts_at) }));
 }
 
@@ -105,7 +105,7 @@ function renderHeadingButtons(activity, { canInvite, invitations }, session) {
   const inviteLabel = t(activity.board_only ? "activities.call_board" : "activities.invite");
   const inviteOptions = hasInvited ? {} : primary;
   const invite = canInvite
-    ? button(inviteLabel, () => inviteMembers(activity), { ...inviteOptions, icon: "mail" })
+    ? button(inviteLabel, () => inviteToActivity(activity), { ...inviteOptions, icon: "mail" })
     : nothing;
   const actions = html`
     ${hasActivityBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}

@@ -11,7 +11,7 @@ import { fetchDates, renderSeriesCard } from "../../features/activities/series.j
 import { hoursOf } from "../../features/activities/times.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { fetchOfficers, whomToAsk } from "../../features/members/contacts.js";
-import { renderMeetingCard } from "../../features/proposals/form.js";
+import { renderProposalFormCard } from "../../features/proposals/form.js";
 import { isRemoved } from "../../features/takedown.js";
 import { capitalise, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { publicPaths } from "../../texts/programme.js";
@@ -112,7 +112,7 @@ export function renderActivityCards(activity, data) {
 function renderProposalsCard(activity) {
   if (activity.status === "cancelled" || !hasActivityBegun(activity)) return nothing;
   const path = { activity_id: activity.id };
-  return renderMeetingCard((body) => post("/campaign/activities/{activity_id}/proposals", { path, body }));
+  return renderProposalFormCard((body) => post("/campaign/activities/{activity_id}/proposals", { path, body }));
 }
 
 /**

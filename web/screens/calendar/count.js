@@ -14,7 +14,7 @@ export async function countUnreportedActivities(unit) {
  * Returns how much waits at the top of the calendar: reports and offers to host.
  * @param {Unit} unit
  */
-export async function count(unit) {
+export async function fetchWaitingCount(unit) {
   const { unreported, offers } = await get("/campaign/hosting", { query: { unit: unit.code } });
   return unreported + offers.length;
 }

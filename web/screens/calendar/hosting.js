@@ -20,7 +20,7 @@ import { button, card, dateBadge, descriptionList, itemList } from "../../ui/lay
 import { runMutation } from "../../ui/mutation.js";
 import { createResource, createStaticResource, renderResource } from "../../ui/resource.js";
 import { unitName } from "../../ui/unit_name.js";
-import { count } from "./count.js";
+import { fetchWaitingCount } from "./count.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["HostOfferResponse"]} Offer */
@@ -117,7 +117,7 @@ export function createHostOffersCard(unit) {
     if (!offers.length) return null;
     // The number on the calendar's tab counts these offers, and the activities whose attendance is not yet recorded.
     // It is not shown here, but a browser test checks that the page's `data-total` agrees with the tab.
-    const numberOnTab = await count(unit);
+    const numberOnTab = await fetchWaitingCount(unit);
     return { offers, numberOnTab };
   });
   return () => {

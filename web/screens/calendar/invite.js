@@ -9,7 +9,7 @@ import { MessageFields } from "../../features/mail/message_fields.js";
 import {
   describeAudience,
   describeLetters,
-  listChoices,
+  recipientChoices,
   roleField,
   selectionOf,
 } from "../../features/mail/selection.js";
@@ -23,7 +23,7 @@ import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
-export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only, open }) {
+export function inviteToActivity({ id: about_id, kind, unit, unit_name, board_only, open }) {
   const id = newId();
   const message = new MessageFields(unit);
   /** @type {Selection} */
@@ -42,7 +42,7 @@ export function inviteMembers({ id: about_id, kind, unit, unit_name, board_only,
   };
   /** @param {import("../../ui/fields.js").Fields} fields */
   const renderListFields = (fields) => html`
-    ${fields.select("member_list", t("mailings.to", { unit: unit_name }), listChoices(open), {
+    ${fields.select("member_list", t("mailings.to", { unit: unit_name }), recipientChoices(open), {
       onChange: (value) => select({ member_list: "all", role: null, ...selectionOf(value) }),
     })}
     ${roleField(fields, selection, select)}

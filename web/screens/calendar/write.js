@@ -1,6 +1,6 @@
 /** Opens the ordinary form for a mailing, with the members who have a seat at an activity as its selection. */
 
-import { MAX_CHOSEN, writeTo } from "../../features/mail/selection.js";
+import { MAX_CHOSEN, openMailingForm } from "../../features/mail/selection.js";
 /** @import { Session } from "../../types.js" */
 /** @import { LeftOut } from "../../features/mail/selection.js" */
 import { describeError } from "../../ui/errors.js";
@@ -37,7 +37,7 @@ export async function writeToParticipants(session, activityId) {
   try {
     // Somebody may have signed up since the page was opened, so read the list again.
     const { memberIds, leftOut } = selectSeated(await fetchActivityParticipants(activityId));
-    if (memberIds.length) writeTo(session, session.unit.code, { member_ids: memberIds }, leftOut);
+    if (memberIds.length) openMailingForm(session, session.unit.code, { member_ids: memberIds }, leftOut);
     else showErrorToast(t("activities.write_nobody"));
   } catch (error) {
     showErrorToast(describeError(error));

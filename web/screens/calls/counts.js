@@ -16,4 +16,4 @@ export const isAboveBranches = ({ kind }) => kind === "party" || kind === "distr
 export const defaultList = (unit) => (isAboveBranches(unit) ? "own" : "all");
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await fetchCallCounts(unit))[defaultList(unit)];
+export const fetchCallCount = async (unit) => (await fetchCallCounts(unit))[defaultList(unit)];

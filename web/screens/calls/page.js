@@ -21,7 +21,7 @@
 import { get } from "../../api/client.js";
 import { CALL_PURPOSES, COLUMNS, contactName, renderContactCell } from "../../features/calls/cells.js";
 import { openPerson } from "../../features/calls/person.js";
-import { writeTo } from "../../features/mail/selection.js";
+import { openMailingForm } from "../../features/mail/selection.js";
 import { programme, publicPaths } from "../../texts/programme.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState, page } from "../../ui/layout.js";
@@ -185,7 +185,7 @@ export default function calls({ session, unit, query }) {
 
   function renderMenuItems() {
     const canMail = list === "prospects" && session.scopes.includes("mail:send");
-    const mailProspects = () => writeTo(session, unit.code, { member_list: "prospects" });
+    const mailProspects = () => openMailingForm(session, unit.code, { member_list: "prospects" });
     const mailButton = canMail && button(t("members.write"), mailProspects, { icon: "mail" });
     // For typing in the prospects who have signed a sheet of paper.
     const paperListButton = button(t("paper_list.open"), () => openPaperListForm(unit), { icon: "user-plus" });

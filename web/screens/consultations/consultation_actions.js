@@ -17,7 +17,7 @@
 /** @import { Content } from "../../types.js" */
 /** @import { Consultation } from "./consultation.js" */
 import { download, post } from "../../api/client.js";
-import { inviteMembers } from "../../features/consultations/asking.js";
+import { inviteToConsultation } from "../../features/consultations/asking.js";
 import { formatMoment } from "../../features/consultations/views.js";
 import { renderTakedownButton } from "../../features/takedown.js";
 import { addDays, dayOf, formatDay, instantOf, today } from "../../texts/formats.js";
@@ -37,7 +37,7 @@ function mailInvitation({ id, unit, askerName }) {
   const title = t("consultations.mail");
   const message = t("consultations.mail_about", { unit: askerName });
   return confirmAndMutate({ title, message, confirmLabel: title, isDestructive: false }, async () => {
-    await inviteMembers(id, unit);
+    await inviteToConsultation(id, unit);
     return { successMessage: t("invite.done") };
   });
 }

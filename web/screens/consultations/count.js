@@ -9,4 +9,4 @@ export const fetchUnanswered = (unit) =>
   getAll("/campaign/consultations", { query: { unit: unit.code, unanswered: true } });
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await fetchUnanswered(unit)).length;
+export const fetchUnansweredCount = async (unit) => (await fetchUnanswered(unit)).length;

@@ -21,7 +21,7 @@ import {
   renderGoalStatusTag,
   renderLocalTargetMark,
   renderValueLink,
-  withMembers,
+  withoutEmptyUnits,
 } from "../../features/goals/goal_card.js";
 import { formatDay, formatNumber } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
@@ -132,7 +132,7 @@ export function createUnitsBelowView({ scoreboard, goal, createLiveResource }) {
   function renderBreakdown({ children, own_part: remainder }) {
     const relevant = children.filter((child) => appliesTo(goal, child) && child.value !== null);
     // An empty unit has no members and the value 0. It gets no row, which does not change the sum.
-    const listed = behindFirst(withMembers(relevant));
+    const listed = behindFirst(withoutEmptyUnits(relevant));
     const emptyUnitCount = relevant.length - listed.length;
     const sum = renderSum(scoreboard, goal, listed, remainder);
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;

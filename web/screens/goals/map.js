@@ -17,7 +17,7 @@
 import { get } from "../../api/client.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
-import { figureText, goalState, STATES, withMembers } from "../../features/goals/goal_card.js";
+import { figureText, goalState, STATES, withoutEmptyUnits } from "../../features/goals/goal_card.js";
 import { fetchMap } from "../../features/goals/map_shapes.js";
 import { programme } from "../../texts/programme.js";
 import { html, nothing, svg } from "../../ui/html.js";
@@ -90,7 +90,7 @@ async function fetchDistrictResults(page) {
  * @returns {Area[]}
  */
 function buildAreas(shapes, shapeResults, districtResults) {
-  const resultByUnit = new Map(withMembers(shapeResults).map((result) => [result.unit, result]));
+  const resultByUnit = new Map(withoutEmptyUnits(shapeResults).map((result) => [result.unit, result]));
   const resultToBorrow = new Map(districtResults.map((result) => [result.unit, result]));
   return shapes.map((shape) => {
     const district = shape.district ?? "";

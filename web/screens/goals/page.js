@@ -32,7 +32,7 @@ import {
   statisticMeaning,
 } from "../../features/goals/goal_card.js";
 import { loadScoreboard, renderFreshnessNotice, renderPauseButton } from "../../features/goals/live_scoreboard.js";
-import { mainGoals } from "../../features/goals/main_goals.js";
+import { createMainGoalCards } from "../../features/goals/main_goals.js";
 import { targetsUrl } from "../../features/goals/target_links.js";
 import { loadYearMenu } from "../../features/years.js";
 import { capitalise, formatNumber, thisYear } from "../../texts/formats.js";
@@ -228,7 +228,7 @@ export default function goalsScreen(context) {
   const unitAndYear = { unit: unit.code, year };
   // The scoreboard is polled, so the results change while the page is open.
   const scoreboardResource = loadScoreboard(unitAndYear);
-  const mainGoalCards = mainGoals(scoreboardResource);
+  const mainGoalCards = createMainGoalCards(scoreboardResource);
   const renderYearMenu = loadYearMenu();
   /** @type {ReturnType<typeof createGoalDetailView> | undefined} */
   let renderGoalDetail;

@@ -19,7 +19,7 @@ import {
   describeSelection,
   draftKey,
   fetchVocabulary,
-  listChoices,
+  recipientChoices,
   roleField,
   selectionOf,
 } from "../../features/mail/selection.js";
@@ -117,7 +117,7 @@ class Composer {
     const { selection, subject } = this.draft;
     const custom = this.customSelection;
     const customChoices = custom ? [{ value: CUSTOM, label: describeSelection(custom, this.vocabulary.value) }] : [];
-    const lists = [...customChoices, ...listChoices()];
+    const lists = [...customChoices, ...recipientChoices()];
     const choice = selection === custom ? CUSTOM : choiceOf(selection);
     const isToAll = choice === "all";
     return html`

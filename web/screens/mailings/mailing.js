@@ -33,7 +33,7 @@ import {
   pollWhile,
   renderMailingStatus,
   renderTally,
-  startTimeOf,
+  sendingTimeOf,
   withUnitName,
 } from "./results.js";
 import { t } from "./texts/index.js";
@@ -81,7 +81,7 @@ function cancelScheduled(mailing) {
 
 /** @param {Mailing} mailing */
 function renderSchedule(mailing) {
-  const when = formatInstant(startTimeOf(mailing));
+  const when = formatInstant(sendingTimeOf(mailing));
   return html`<p>${t("mailings.scheduled_about", { when })}</p>
   <div>${button(t("mailings.cancel"), () => cancelScheduled(mailing), { isDestructive: true })}</div>`;
 }
@@ -141,7 +141,7 @@ function renderMessage(mailing) {
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
     [t("mailings.list"), recipients],
-    [t("mailings.when"), formatInstant(startTimeOf(mailing))],
+    [t("mailings.when"), formatInstant(sendingTimeOf(mailing))],
     [t("mailings.files"), mailing.files.map(describeFile).join(", ")],
   ]);
   return html`${details}${mailing.text ? renderTextPanel(mailing.text) : nothing}`;

@@ -16,7 +16,7 @@ import {
   mailingTitle,
   pollWhile,
   renderMailingStatus,
-  startTimeOf,
+  sendingTimeOf,
   withUnitName,
 } from "./results.js";
 import { t } from "./texts/index.js";
@@ -35,7 +35,7 @@ function renderNameCell(mailing, unit) {
 /** @type {(unit: string) => Column<Mailing>[]} */
 const columnsFor = (unit) => [
   { label: t("mailings.subject"), cell: (mailing) => renderNameCell(mailing, unit) },
-  { label: t("mailings.when"), cell: (mailing) => formatInstant(startTimeOf(mailing)) },
+  { label: t("mailings.when"), cell: (mailing) => formatInstant(sendingTimeOf(mailing)) },
   { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countInState(mailing, "sent")), isNumber: true },
   { label: t("mailings.status"), cell: renderMailingStatus },
 ];

@@ -91,7 +91,7 @@ export const isSending = (mailing) => !mailing.is_finished && !isScheduled(maili
  * When the mailing started, or will start.
  * @param {Mailing} mailing
  */
-export const startTimeOf = ({ send_at, created_at }) => send_at ?? created_at;
+export const sendingTimeOf = ({ send_at, created_at }) => send_at ?? created_at;
 
 /**
  * The names of the sending units, by code. They are cached, because polling fetches the same mailings again and again.

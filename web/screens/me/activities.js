@@ -42,7 +42,8 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["OwnActivity"]} ApiActivity */
 /**
- * @typedef {object} SeriesFields What `renderSignupButtons` needs in order to offer several dates at once.
+ * What `renderSignupButtons` needs in order to offer several dates at once.
+ * @typedef {object} SeriesFields
  * @property {ApiActivity[]} remainingDates This date and the later ones. Empty if it is cancelled or in no series.
  * @property {boolean} hasSeriesButton Whether this date may show the button that signs up for `remainingDates`.
  */

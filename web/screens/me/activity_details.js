@@ -5,7 +5,7 @@ import { get } from "../../api/client.js";
 import { descriptionOf } from "../../features/activities/description.js";
 import { leaderAndPartnerLines } from "../../features/activities/hosts.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
-import { renderAskLine } from "../../features/members/contacts.js";
+import { renderContactLine } from "../../features/members/contacts.js";
 import { createPersonalLinkView } from "../../features/members/personal_link.js";
 import { capitalise, dayOf, formatLongDay, formatTime } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
@@ -62,12 +62,12 @@ async function fetchContactLine({ unit, organiser, leader }) {
     get("/membership/me/contacts", {}),
     fetchContactAddress(unit),
   ]);
-  if (leader && (leader.phone || leader.email || unitEmail)) return renderAskLine([leader], unitEmail);
+  if (leader && (leader.phone || leader.email || unitEmail)) return renderContactLine([leader], unitEmail);
   const ownOfficers = contacts.items.filter((contact) => contact.relation === "officer");
   const organisersOfficers = ownOfficers.filter((officer) => !organiser || officer.unit_name === organiser.name);
-  if (organisersOfficers.length || unitEmail) return renderAskLine(organisersOfficers, unitEmail);
+  if (organisersOfficers.length || unitEmail) return renderContactLine(organisersOfficers, unitEmail);
   // The organiser cannot be reached, but the officers of the member's own units can pass a question on.
-  return renderAskLine(ownOfficers, unitEmail);
+  return renderContactLine(ownOfficers, unitEmail);
 }
 
 /** @param {Activity} activity */

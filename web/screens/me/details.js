@@ -15,10 +15,10 @@
 import { get, patch } from "../../api/client.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
-import { backgroundFacts, backgroundIn, renderBackgroundFields } from "../../features/members/background.js";
+import { backgroundFacts, readBackgroundFields, renderBackgroundFields } from "../../features/members/background.js";
 import { knownLanguage, languageField } from "../../features/members/languages.js";
 import { addressLines, countryField } from "../../features/members/postal_address.js";
-import { Vocabulary, wordsAfter } from "../../features/members/vocabulary.js";
+import { checkedInStoredOrder, Vocabulary } from "../../features/members/vocabulary.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
 import { ValidationError } from "../../ui/errors.js";
@@ -116,9 +116,9 @@ const readContactDetails = (values, saved) => ({
   city: values.optional("city"),
   country: values.optional("country"),
   language: knownLanguage(values.optional("language")),
-  // `wordsAfter` puts the checked words in their saved order, since another order would look like a change.
-  interests: wordsAfter(saved.interests, values.all("interests")),
-  competences: wordsAfter(saved.competences, values.all("competences")),
+  // `checkedInStoredOrder` puts the checked words in their saved order, since another order would look like a change.
+  interests: checkedInStoredOrder(saved.interests, values.all("interests")),
+  competences: checkedInStoredOrder(saved.competences, values.all("competences")),
 });
 
 /**
@@ -164,7 +164,7 @@ const changeBackground = (me) =>
       return html`<p>${t("background.about")}</p>${backgroundFields}${noticeLink()}`;
     },
     async save(values) {
-      const { changes, earlier } = diffValues(me, backgroundIn(values, me));
+      const { changes, earlier } = diffValues(me, readBackgroundFields(values, me));
       try {
         return await saveChanges(changes, earlier);
       } catch (error) {

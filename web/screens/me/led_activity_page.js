@@ -17,8 +17,8 @@
 import { get, post } from "../../api/client.js";
 import { startTimeOf } from "../../features/activities/times.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
-import { renderAskLine } from "../../features/members/contacts.js";
-import { renderMeetingCard as renderProposalCard } from "../../features/proposals/form.js";
+import { renderContactLine } from "../../features/members/contacts.js";
+import { renderProposalFormCard } from "../../features/proposals/form.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { coverPage } from "../../ui/cover.js";
 import { Form } from "../../ui/form.js";
@@ -129,7 +129,7 @@ function renderSignupCard({ activity, sheet }) {
 
 /** @param {PageData} pageData */
 function renderDetailsCard({ activity, unitEmail }) {
-  const contactLine = renderAskLine([], unitEmail); // The empty list names no person, only the unit's address.
+  const contactLine = renderContactLine([], unitEmail); // The empty list names no person, only the unit's address.
   // Only an activity that is `open` to the public has a public page, which could name the leader.
   const canShowName = isLeading(activity) && activity.open;
   const content = html`${renderActivityFacts(activity)}${contactLine}
@@ -211,7 +211,7 @@ export default function ledActivityPage({ path }) {
     return html`<div class="split">
       ${peopleCard}
       <div class="stack">${renderDetailsCard(pageData)}
-        ${takesAttendance ? renderProposalCard(sendProposal) : nothing}</div></div>`;
+        ${takesAttendance ? renderProposalFormCard(sendProposal) : nothing}</div></div>`;
   }
 
   return () => {

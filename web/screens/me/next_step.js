@@ -1,7 +1,7 @@
 /** The next step on a member's path: for a newcomer the introduction and then a course, and for everybody a task. */
 
 import { aboutSession, whenOf } from "../../features/courses/words.js";
-import { addDays, firstDay, today } from "../../texts/formats.js";
+import { addDays, earliestDay, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { coverTile } from "../../ui/cover.js";
 import { confirm } from "../../ui/dialog.js";
@@ -15,7 +15,7 @@ import { t } from "./texts/index.js";
 const NEW_DAYS = 365;
 
 /** @param {Membership["MeResponse"] | undefined} me */
-export const isNew = (me) => firstDay(me?.joined_on ?? null) > addDays(today(), -NEW_DAYS);
+export const isNew = (me) => earliestDay(me?.joined_on ?? null) > addDays(today(), -NEW_DAYS);
 
 /**
  * The row has no room for what a member should know before enrolling.

@@ -2,7 +2,7 @@
 
 import { get, post, put } from "../../api/client.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
-import { renderAskLine } from "../../features/members/contacts.js";
+import { renderContactLine } from "../../features/members/contacts.js";
 import { formatDay } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { html, nothing } from "../../ui/html.js";
@@ -58,7 +58,7 @@ async function fetchWithAddresses() {
 /** @type {(task: {unit: string, description: string | null}, tasks: Tasks) => unknown} */
 const renderDetails = ({ unit, description }, { officers, addresses }) => html`
   ${description ? html`<span class="prose anywhere">${description}</span>` : nothing}
-  ${renderAskLine(officers[unit] ?? [], addresses.get(unit))}`;
+  ${renderContactLine(officers[unit] ?? [], addresses.get(unit))}`;
 
 /** @param {Tasks} tasks */
 const heldRows = (tasks) =>

@@ -17,7 +17,7 @@
 /** @import { Content } from "../../types.js" */
 /** @import { MemberList } from "./list.js" */
 import { download } from "../../api/client.js";
-import { MAIL_LISTS, MAX_CHOSEN, writeTo } from "../../features/mail/selection.js";
+import { MAIL_LISTS, MAX_CHOSEN, openMailingForm } from "../../features/mail/selection.js";
 import { inviteToActivity, inviteToCourse } from "../../features/members/invite.js";
 import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
 import { formatNumber, today } from "../../texts/formats.js";
@@ -61,7 +61,7 @@ function exportList(list, count) {
  * @param {number} count The number of recipients.
  */
 function renderMailButtons(list, unit, selection, count) {
-  const write = () => writeTo(list.session, unit, selection);
+  const write = () => openMailingForm(list.session, unit, selection);
   const writeButton = list.may("mail:send")
     ? button(t("members.write"), write, { icon: "mail", variant: "tertiary" })
     : null;

@@ -18,7 +18,7 @@
 import { get } from "../../api/client.js";
 import { appliesTo, goalUrl, isBehind, isMeasured, renderNotMeasured } from "../../features/goals/goal_card.js";
 import { loadScoreboard } from "../../features/goals/live_scoreboard.js";
-import { mainGoals } from "../../features/goals/main_goals.js";
+import { createMainGoalCards } from "../../features/goals/main_goals.js";
 import { loadWeek } from "../../features/week/week.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { cover } from "../../ui/cover.js";
@@ -126,7 +126,7 @@ export default function overview(context) {
   const scoreboard = loadScoreboard({ unit: unit.code });
   const toDos = mayRead("membership:read") ? loadWeek(unit.code) : null;
   const renderBanner = createBanner(context, hasAccess);
-  const goalsView = mainGoals(scoreboard);
+  const goalsView = createMainGoalCards(scoreboard);
   // The support card has the slowest request, so it starts before the checklist's many small requests.
   const renderSupport = isAboveBranches ? createSupportCard(context, scoreboard, mayRead("membership:read")) : null;
   // This is null unless the user is the unit's chair. It loads as an empty list once the unit has got started.

@@ -18,9 +18,9 @@ import {
   goalName,
   goalState,
   isBehind,
-  isJudgedByOwnTarget,
+  isJudgedByLocalTarget,
   STATES,
-  withoutLapsed,
+  valueAfterLapses,
 } from "../../features/goals/goal_card.js";
 import { boundsOfShapes, fetchMap } from "../../features/goals/map_shapes.js";
 import { html, nothing, repeat, svg } from "../../ui/html.js";
@@ -78,11 +78,11 @@ export function rankResults(period, { kind }, results) {
   const highestValue = Math.max(1, ...results.map(({ value }) => value ?? 0));
   // A unit is normally given its target from above, but can also set one for itself. That alone does not switch the chart
   // to targets, because all the units without one would then get empty bars.
-  const areTargetsGiven = results.some((result) => result.target && !isJudgedByOwnTarget(result));
+  const areTargetsGiven = results.some((result) => result.target && !isJudgedByLocalTarget(result));
   /** @type {RankedResult[]} */
   const ranked = results.map((result) => {
     // Like the server's verdict, this number treats members whose fee has long been unpaid as if they had left.
-    const value = withoutLapsed({ ...result, kind });
+    const value = valueAfterLapses({ ...result, kind });
     const fullBar = areTargetsGiven ? result.target : highestValue;
     const barLength = fullBar ? value / fullBar : 0;
     const expectedByNow = (result.target ?? 0) * elapsedShare;

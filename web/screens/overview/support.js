@@ -14,8 +14,8 @@
 /** @import { Context } from "../../types.js" */
 /** @import { UnitMap } from "./progress.js" */
 import { get } from "../../api/client.js";
-import { goalName, goalUrl, withMembers } from "../../features/goals/goal_card.js";
-import { loadFollowing } from "../../features/goals/live_scoreboard.js";
+import { goalName, goalUrl, withoutEmptyUnits } from "../../features/goals/goal_card.js";
+import { createDependentLoader } from "../../features/goals/live_scoreboard.js";
 import { describeYear, isEarlyInYear } from "../../features/goals/months.js";
 import { reasonsOf } from "../../features/needs.js";
 import { programme } from "../../texts/programme.js";
@@ -97,7 +97,7 @@ function createBreakdownLoader(level) {
   /** @type {{scoreboard: Scoreboard, goal: Goal}} */
   let inputs;
   // `loadIfChanged` takes a list of dependencies, and fetches at its first call and whenever one of them differs.
-  const loadIfChanged = loadFollowing(() => fetchBreakdown(inputs.scoreboard, inputs.goal, level));
+  const loadIfChanged = createDependentLoader(() => fetchBreakdown(inputs.scoreboard, inputs.goal, level));
   return (scoreboard, goal) => {
     // While the focus is in the card, the old inputs are kept, because a new ranking would put another link under it.
     const hasFocus = document.activeElement?.closest(".support");
@@ -157,7 +157,7 @@ export function createSupportCard({ session, unit }, scoreboardResource, mayRead
    * @param {UnitMap | null} map
    */
   function renderContent(scoreboard, goal, { year, children }, map) {
-    const results = rankResults({ ...scoreboard, year }, goal, withMembers(children));
+    const results = rankResults({ ...scoreboard, year }, goal, withoutEmptyUnits(children));
     const allSummaries = summaries?.value?.items ?? [];
     const unitsInNeed = allSummaries.filter(({ need: score }) => score > 0).slice(0, MAX_LISTED_UNITS);
     const chart = renderRankedChart(goal, results);

@@ -12,7 +12,7 @@ export const countsOf = (summary) => ({ ...summary, owed: summary.open + summary
  * Returns how many members the first list has.
  * @param {Unit} unit
  */
-export const count = async (unit) =>
+export const fetchOwedCount = async (unit) =>
   countsOf(await get("/training/obligations/summary", { query: { unit: unit.code, kind: OWED_KINDS[0] } })).owed;
 
 /**

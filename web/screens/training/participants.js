@@ -18,7 +18,7 @@ import { post } from "../../api/client.js";
 import {
   fetchSessionParticipants,
   lastDayOf,
-  openCompletions,
+  openCompletionsDialog,
   participantName,
   pickParticipant,
   recordCompletions,
@@ -184,7 +184,8 @@ export function createParticipantCards(initialSession) {
     // Somebody on the waiting list may have come anyway. With a completion, they are listed among the seated.
     const seated = all.filter(({ state, completion_id }) => completion_id || state === "enrolled");
     const waiting = all.filter(({ state, completion_id }) => !completion_id && state === "waiting");
-    const recordButton = hasSessionBegun(session) && button(t("courses.record"), () => openCompletions(session.id));
+    const recordButton =
+      hasSessionBegun(session) && button(t("courses.record"), () => openCompletionsDialog(session.id));
     return html`${card({ title: t("courses.list.enrolled"), actions: recordButton }, seatedTable.render(seated))}
         ${renderWaitingCard(waiting)}`;
   }

@@ -3,7 +3,7 @@
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Column } from "../../ui/table.js" */
 import { get } from "../../api/client.js";
-import { openCompletions } from "../../features/courses/completions.js";
+import { openCompletionsDialog } from "../../features/courses/completions.js";
 import { planSession } from "../../features/courses/session_form.js";
 import { whenOf } from "../../features/courses/words.js";
 import { withUnit } from "../../features/roles/cells.js";
@@ -27,7 +27,7 @@ function renderSeats({ status, enrolled, capacity, waiting }) {
 
 /** @param {Session} session */
 const renderRecordButton = ({ id, title }) =>
-  button(t("courses.record"), () => openCompletions(id ?? ""), { ariaContext: title });
+  button(t("courses.record"), () => openCompletionsDialog(id ?? ""), { ariaContext: title });
 
 /** @type {Record<Stage, Column<Session>[]>} */
 const LAST_COLUMNS = {

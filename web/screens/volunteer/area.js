@@ -3,11 +3,11 @@
  * volunteer at a time. In the `mode` "visits" the volunteer reports each listed door by name. In the mode "tally" doors
  * are only counted. `area.doors` is how many have been knocked on, and `door_count` is how many there are, if known.
  *
- * `log` is the state that the phone stores and its tabs share, and `updateLog` changes it. `sendSigned` makes a request
+ * `log` is the state that the phone stores and its tabs share, and `updateLog` changes it. `sendAsPhone` makes a request
  * with the phone's token, and calls its first argument if it has had to renew the token and the session.
  */
 
-import { ApiError, hasErrorCode, newId, sendSigned } from "../../api/requests.js";
+import { ApiError, hasErrorCode, newId, sendAsPhone } from "../../api/requests.js";
 import { sendQueue } from "../../canvass/deliveries.js";
 import { boundsOfBorders, renderOutline } from "../../canvass/outline.js";
 import { log, updateLog } from "../../canvass/queue.js";
@@ -73,14 +73,14 @@ function buildHandOutRequest({ unit, activity_id, subject: phoneId, until: sessi
 
 /** @param {Campaign["HandOutRequest"]} request */
 async function requestFreeArea(request) {
-  await sendSigned(storeSession, "/campaign/areas/hand-out", request);
+  await sendAsPhone(storeSession, "/campaign/areas/hand-out", request);
   return fetchAssignedArea();
 }
 
 /** @returns {Promise<Area | null>} */
 async function fetchAssignedArea() {
   /** @type {Campaign["HeldAreaPage"]} */
-  const { items } = await sendSigned(storeSession, "/campaign/areas/held");
+  const { items } = await sendAsPhone(storeSession, "/campaign/areas/held");
   // The page derives the doors of "visits" from the building entrances, so it cannot show such an area without any.
   const assigned = items.find((area) => area.mode === "tally" || area.entrances.length);
   return assigned ? toStoredArea(assigned) : null;
@@ -138,7 +138,7 @@ export async function releaseArea({ assignment_id: assignmentId }) {
 async function postRelease(area, reason) {
   const { area_id, assignment_id } = area;
   try {
-    await sendSigned(storeSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
+    await sendAsPhone(storeSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
   } catch (error) {
     // The server refuses the reason "done" if no door of the area has been reported.
     const isReasonRefused = error instanceof ApiError && error.errors.reason;

@@ -1,6 +1,6 @@
 /** What a board last answered its members, so that volunteers can tell voters what came of their words. */
 
-import { sendSigned } from "../../api/requests.js";
+import { sendAsPhone } from "../../api/requests.js";
 import { readState, saveState } from "../../canvass/storage.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
@@ -11,7 +11,7 @@ let latest = await readState("board_answer");
 export async function refreshBoardAnswer() {
   try {
     /** @type {Campaign["LatestBoardAnswerResponse"]} */
-    const response = await sendSigned(storeSession, "/campaign/board-answers/latest");
+    const response = await sendAsPhone(storeSession, "/campaign/board-answers/latest");
     latest = response.latest;
     await saveState("board_answer", latest);
   } catch {

@@ -1,6 +1,6 @@
 /** One sentence on what voters said, for the board. It is sent at once, and is not stored with the phone's reports. */
 
-import { ApiError, newId, sendSigned } from "../../api/requests.js";
+import { ApiError, newId, sendAsPhone } from "../../api/requests.js";
 import { hasUnsaved, noteInput } from "../../api/unsaved.js";
 import { html } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
@@ -32,7 +32,7 @@ export const renderProposalButton = (runOnline) =>
 async function sendProposal(unit, values) {
   const body = { retry_id: retryId, unit, text: String(values.get("text")).trim() };
   try {
-    await sendSigned(storeSession, "/campaign/door-proposals", body);
+    await sendAsPhone(storeSession, "/campaign/door-proposals", body);
   } catch (error) {
     if (error instanceof ApiError && "text" in error.errors) return t("proposal.impersonal");
     // The id is in use if an earlier attempt arrived, and only its response was lost.

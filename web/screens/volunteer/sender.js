@@ -11,7 +11,7 @@
  * `until` a certain time. Requests need a token, which is valid for ten minutes.
  */
 
-import { ApiError, isAboutSession, isTokenDue, renewToken, ServiceUnavailableError } from "../../api/requests.js";
+import { ApiError, isTokenDue, isTokenRefusal, renewToken, ServiceUnavailableError } from "../../api/requests.js";
 import { sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
 import { deleteStoredData, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
 import { readState, saveState } from "../../canvass/storage.js";
@@ -74,7 +74,9 @@ export function startSending(rerenderPage) {
  * @param {Tap} tap
  */
 export function sendLater(tap) {
-  /** @param {Tap} lastTap The last tap when the timer fires. A newer conversation keeps its own time for topics. */
+  /**
+   * @param {Tap} lastTap The last tap when the timer fires. A newer conversation keeps its own time for topics.
+   */
   function mustWait(lastTap) {
     const isNewer = lastTap.ids[0] !== tap.ids[0];
     return isNewer && waitsForTopics(lastTap);
@@ -149,8 +151,8 @@ export async function storeSession({ token, now: serverTime, ...session }) {
  */
 export async function noteFailure(error) {
   status.isOnline = error instanceof ApiError; // Even a refusal shows that the server was reached.
-  if (isAboutSession(error, "unauthorized")) status.access = "closed";
-  if (isAboutSession(error, "access_ended")) {
+  if (isTokenRefusal(error, "unauthorized")) status.access = "closed";
+  if (isTokenRefusal(error, "access_ended")) {
     status.access = "withdrawn";
     // This can fail, because the server's response also asks the browser to delete the same data.
     await deleteStoredData().catch(() => {});

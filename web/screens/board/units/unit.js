@@ -19,9 +19,9 @@
 /** @import { OverdueToDos } from "./undone.js" */
 import { get, getAll } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { getUnit, holdsScope } from "../../../api/session.js";
+import { getUnit, sessionHasScope } from "../../../api/session.js";
 import { isMeasured, renderNotMeasured } from "../../../features/goals/goal_card.js";
-import { mainGoals } from "../../../features/goals/main_goals.js";
+import { createMainGoalCards } from "../../../features/goals/main_goals.js";
 import { renderBreakDownButton } from "../../../features/goals/target_links.js";
 import { renderPersonLink } from "../../../features/roles/cells.js";
 import { formatNumber } from "../../../texts/formats.js";
@@ -75,7 +75,7 @@ async function fetchOfficers(unitCode) {
 function renderVacantTag(unitCode) {
   const text = t("units.vacant");
   const link = html`<a href=${buildUrl("/roles", { unit: unitCode })}>${text}</a>`;
-  return tag(holdsScope("membership:appoint") ? link : text, "warning");
+  return tag(sessionHasScope("membership:appoint") ? link : text, "warning");
 }
 
 /**
@@ -151,7 +151,7 @@ function createUnitsBelowCard(overdueToDos) {
  */
 function createDetailsView(code, session) {
   const scoreboard = createResource(() => get("/metrics/goals", { query: { unit: code } }));
-  const goalsView = mainGoals(scoreboard);
+  const goalsView = createMainGoalCards(scoreboard);
   const summary = createResource(() => get("/membership/units/{code}/support-need", { path: { code } }));
   const officers = createResource(() => fetchOfficers(code));
   const renderAgreements = createAgreementList(code, session);

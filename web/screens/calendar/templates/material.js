@@ -86,7 +86,9 @@ function renderKindField(fields) {
   return fields.select("kind", t("activities.kind"), choices, { value: FIRST_KIND });
 }
 
-/** @param {string} unit The code of the unit that will own the template. */
+/**
+ * @param {string} unit The code of the unit that will own the template.
+ */
 export function addTemplate(unit) {
   const id = newId(); // Made once, so that submitting the form again cannot create a second template.
   return openFormDialog({

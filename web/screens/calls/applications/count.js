@@ -5,5 +5,5 @@ import { get } from "../../../api/client.js";
  * How many applications wait. Without a purpose, nobody is named.
  * @param {Unit} unit
  */
-export const count = async (unit) =>
+export const fetchApplicationCount = async (unit) =>
   (await get("/membership/applications", { query: { unit: unit.code, limit: 1 } })).total;

@@ -41,7 +41,8 @@ import { hasUnknownDoors, planAreas } from "./area_plan.js";
 import { MappedFile } from "./mapped_file.js";
 
 /**
- * @typedef {object} Origin Where the form is opened from.
+ * Where the form is opened from.
+ * @typedef {object} Origin
  * @property {Area} [area] An existing area without addresses. It is renamed, and gets the first group of addresses.
  * @property {Campaign["DistrictResponse"]} [district] The election district in which the addresses lie.
  */

@@ -5,4 +5,5 @@ import { get } from "../../../api/client.js";
  * Returns how many proposals wait for the unit.
  * @param {Unit} unit
  */
-export const count = async (unit) => (await get("/campaign/proposals/waiting", { query: { unit: unit.code } })).count;
+export const fetchInboxCount = async (unit) =>
+  (await get("/campaign/proposals/waiting", { query: { unit: unit.code } })).count;

@@ -26,7 +26,7 @@ import { createPagedResource, createResource, renderResource } from "../../../ui
 import { Table } from "../../../ui/table.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { count } from "./count.js";
+import { fetchInboxCount } from "./count.js";
 import {
   chooseProposalTopic,
   deleteProposals,
@@ -166,7 +166,7 @@ export default function proposalsScreen({ unit, query }) {
   const proposals = createPagedResource((cursor) =>
     get("/campaign/proposals", { query: { unit: unit.code, view, cursor } }),
   );
-  const inboxCount = createResource(() => count(unit));
+  const inboxCount = createResource(() => fetchInboxCount(unit));
   // A table that is given a `checkboxLabel` has a checkbox in each row.
   const checkboxOptions = isInbox ? { checkboxLabel: proposalExcerpt } : {};
   /** @type {Table<Proposal>} */

@@ -20,7 +20,7 @@ import {
   builtInName,
   formatValue,
   isCourseOffer,
-  isJudgedByOwnTarget,
+  isJudgedByLocalTarget,
   isSum,
   renderCarriedNote,
   renderFigure,
@@ -98,7 +98,7 @@ function renderObligationCounts(goal) {
  * @param {Goal} goal
  */
 function renderSecondTarget(goal) {
-  if (!goal.local_target || isJudgedByOwnTarget(goal)) return nothing;
+  if (!goal.local_target || isJudgedByLocalTarget(goal)) return nothing;
   const target = formatValue(goal, goal.local_target);
   return html`<small>${t("goals.local_target")}: ${target}</small>${renderCarriedNote(goal.local_carried_from)}`;
 }

@@ -53,7 +53,9 @@ export function renderPeriodMenu(earliestWithData, chosenFirstYear, lastYear) {
   return html`<select class="ds-input year" aria-label=${t("annual_report.period")} autocomplete="off" @change=${openPeriod}>${options}</select>`;
 }
 
-/** @param {Goal | undefined} goal Undefined if the report lacks the goal in that year. */
+/**
+ * @param {Goal | undefined} goal Undefined if the report lacks the goal in that year.
+ */
 function renderYearCell(goal) {
   if (!goal) return "";
   const unpaidMembershipsNote = renderLapseNote(goal);

@@ -196,7 +196,9 @@ class BreakdownEditor {
     this.table = createChildTable(unitAndYear.year, this.draft);
   }
 
-  /** @param {Content} problem Null clears it. */
+  /**
+   * @param {Content} problem Null clears it.
+   */
   #setProblem(problem) {
     this.#problem = problem;
     rerender();

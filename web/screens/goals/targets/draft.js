@@ -64,7 +64,9 @@ export class Draft {
   /** Rises with each request for a proposal and with each discard, so that an outdated response can be ignored. */
   #requestNumber = 0;
 
-  /** @param {{key: string, year: number, unit: string}} path The endpoint's parameters. `key` is the goal's key. */
+  /**
+   * @param {{key: string, year: number, unit: string}} path The endpoint's parameters. `key` is the goal's key.
+   */
   constructor(path) {
     this.path = path;
   }

@@ -7,4 +7,4 @@ import { get } from "../../../api/client.js";
 export const fetchFeeCounts = (unit) => get("/membership/fees/counts", { query: { unit: unit.code } });
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await fetchFeeCounts(unit)).unpaid;
+export const fetchUnpaidCount = async (unit) => (await fetchFeeCounts(unit)).unpaid;

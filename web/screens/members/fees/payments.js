@@ -1,7 +1,7 @@
 /** What an officer can do about one member's fee: record a payment, exempt the member, or reinstate an ended membership. */
 
 import { get, post, put } from "../../../api/client.js";
-import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
+import { addDays, earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -71,7 +71,7 @@ export async function reinstate({ id, name }) {
  */
 export function openFeeForm(member, suggestedDay) {
   const { name, paid_until: before } = member;
-  const min = firstDay(member.joined_on);
+  const min = earliestDay(member.joined_on);
   const field = {
     type: "date",
     value: suggestedDay,

@@ -17,11 +17,11 @@
 /** @import { Member } from "./membership.js" */
 /** @import { Vocabulary } from "../../../features/members/vocabulary.js" */
 import { patch } from "../../../api/client.js";
-import { backgroundFacts, backgroundIn, renderBackgroundFields } from "../../../features/members/background.js";
+import { backgroundFacts, readBackgroundFields, renderBackgroundFields } from "../../../features/members/background.js";
 import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../features/members/languages.js";
 import { formatPersonalNumber } from "../../../features/members/personal_numbers.js";
 import { addressLines, countryField } from "../../../features/members/postal_address.js";
-import { wordsAfter } from "../../../features/members/vocabulary.js";
+import { checkedInStoredOrder } from "../../../features/members/vocabulary.js";
 import { addDays, formatDay, languageName, today } from "../../../texts/formats.js";
 import { isInUse, programme } from "../../../texts/programme.js";
 import { openFormDialog } from "../../../ui/form.js";
@@ -180,7 +180,7 @@ function readRegistrarFields(values, personal) {
   const names = ["street", "postal_code", "city", "member_number", "country", "language", "paid_until"];
   if (HAS_PERSONAL_NUMBERS) names.push("personal_number");
   const plainValues = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
-  return { ...readContactFields(values), ...plainValues, ...backgroundIn(values, personal) };
+  return { ...readContactFields(values), ...plainValues, ...readBackgroundFields(values, personal) };
 }
 
 /**
@@ -220,8 +220,8 @@ function openDetailsForm(member, vocabulary) {
       const after = {
         ...registrarValues,
         // The checked tags keep their stored order, so that a different order does not count as a change.
-        interests: wordsAfter(interests, values.all("interests")),
-        competences: wordsAfter(competences, values.all("competences")),
+        interests: checkedInStoredOrder(interests, values.all("interests")),
+        competences: checkedInStoredOrder(competences, values.all("competences")),
       };
       return saveChanges(member, before, after, sendPatch);
     },

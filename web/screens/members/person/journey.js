@@ -4,7 +4,7 @@
 /** @import { Step } from "./layout.js" */
 /** @import { Member } from "./membership.js" */
 import { inviteToActivity, inviteToCourse } from "../../../features/members/invite.js";
-import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
+import { addDays, earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../texts/index.js";
 import { renderStepList, renderTextButton } from "./layout.js";
@@ -32,7 +32,7 @@ const dated = (key, day) => (day ? t(key, { day: formatDay(day) }) : null);
  * @param {Unit} unit The unit in whose name the officer invites.
  */
 export function renderJourneySteps(journey, member, scopes, unit) {
-  const isInFirstYear = firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
+  const isInFirstYear = earliestDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
   const isUnderWay = isInFirstYear && !member.left_on && !journey.has_unknown_past;
   const due = (/** @type {string | null | undefined} */ day) => (isUnderWay ? dated("person.due", day) : null);
   /** @type {(title: string, state: Membership["Step"] | null) => Step} */

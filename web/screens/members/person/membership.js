@@ -4,7 +4,7 @@
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 import { post } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
-import { firstDay, formatDay, today } from "../../../texts/formats.js";
+import { earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -68,7 +68,7 @@ export async function openMoveForm(member, session) {
     title: t("person.move_to", { name: personName(member), unit: newUnit.name }),
     submitLabel: t("person.move"),
     fields: (fields) => html`
-      ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
+      ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? earliestDay(member.joined_on))}
       ${renderEndingRolesBanner(endingRoles)} ${endingRoles.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
     save: async (values) => {
       const on = values.text("on");
@@ -94,7 +94,7 @@ export const openDepartureForm = (member) =>
       ${fields.input("left_on", t("person.left_on"), {
         type: "date",
         value: today(),
-        min: firstDay(member.joined_on),
+        min: earliestDay(member.joined_on),
         max: today(),
         hint: t("person.left_on_hint"),
       })}

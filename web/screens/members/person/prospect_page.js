@@ -15,7 +15,7 @@
 /** @import { Screen, Session } from "../../../types.js" */
 import { get, patch, post } from "../../../api/client.js";
 import { COLUMNS } from "../../../features/calls/cells.js";
-import { Vocabulary, wordsAfter } from "../../../features/members/vocabulary.js";
+import { checkedInStoredOrder, Vocabulary } from "../../../features/members/vocabulary.js";
 import { formatDay } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -60,7 +60,7 @@ function openDetailsForm(prospect, contact, vocabulary) {
       html`${renderContactFields(fields, before)} ${vocabulary.field(fields, "interests", interests)}`,
     save: (values) => {
       // The checked interests keep their stored order, so that a different order does not count as a change.
-      const checkedInterests = wordsAfter(interests, values.all("interests"));
+      const checkedInterests = checkedInStoredOrder(interests, values.all("interests"));
       const after = { ...readContactFields(values), interests: checkedInterests };
       return saveChanges(prospect, before, after, (body) =>
         patch("/membership/prospects/{prospect_id}", { path, body, purpose: PERSON_PURPOSES.change }),

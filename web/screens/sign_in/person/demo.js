@@ -1,7 +1,7 @@
 /** The first step in the demo: one large button, and the other roles beside it. */
 
 /** @import { WelcomeData } from "./welcome.js" */
-import { chooseRole, demo, describeProgress, describeRole, followDemo } from "../../../demo/roles.js";
+import { chooseRole, demo, describeProgress, describeRole, loadDemoRoles } from "../../../demo/roles.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { t as demoText } from "../../../texts/demo/index.js";
 import { publicPaths } from "../../../texts/programme.js";
@@ -15,7 +15,7 @@ import { renderIntro, renderWelcome } from "./welcome.js";
  * @param {WelcomeData} data
  */
 export async function createDemoWelcomeView(data) {
-  await followDemo(() => updatePage({ notice: demo.hasFailed ? { text: demoText("failed") } : null }));
+  await loadDemoRoles(() => updatePage({ notice: demo.hasFailed ? { text: demoText("failed") } : null }));
   return demo.roles.length ? () => renderDemoWelcome(data) : null;
 }
 

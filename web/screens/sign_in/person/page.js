@@ -1,7 +1,7 @@
 /** A person's sign-in: finds out where they are in it, and shows that step or leads on. */
 
 import { IS_DEMO } from "../../../api/demo.js";
-import { ApiError, isAboutSession, send } from "../../../api/requests.js";
+import { ApiError, isTokenRefusal, send } from "../../../api/requests.js";
 import { initialLinkFetch } from "../../../canvass/link.js";
 import { readState } from "../../../canvass/storage.js";
 import { publicPaths } from "../../../texts/programme.js";
@@ -20,7 +20,7 @@ const invitationToken = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
 const isSignedIn = () =>
   send("/access/me/token", { is_active: false }).then(
     () => true,
-    (error) => (isAboutSession(error, "unauthorized") ? false : Promise.reject(error)),
+    (error) => (isTokenRefusal(error, "unauthorized") ? false : Promise.reject(error)),
   );
 
 export async function showSignIn() {

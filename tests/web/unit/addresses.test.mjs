@@ -133,6 +133,15 @@ test("lists without a header keep their lines", async () => {
     assert.equal((await readList(list)).list, list);
 });
 
+test("a semicolon in a cell does not split a comma-separated file", async () => {
+  const content = "Gata,Nr,Kommentar\nÅgatan,4,ring; knacka sedan\nÅgatan,6,";
+  assert.equal((await readList(content)).list, "Ågatan 4\nÅgatan 6");
+});
+
+test("a comma in a title does not split a semicolon-separated file", async () => {
+  assert.equal((await readList("Adresser, Lund\nGata;Nr\nÅgatan;4\nÅgatan;6")).list, "Ågatan 4\nÅgatan 6");
+});
+
 test("unknown headers are named, and read once they are remembered", async () => {
   const content = "Väg;Plats\nÅgatan;4";
   await assert.rejects(readList(content), refusal(/kolumn för: Gata.*kolumner: Väg, Plats\./));

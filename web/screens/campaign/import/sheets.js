@@ -104,15 +104,29 @@ async function readWorkbook(file) {
 }
 
 /**
- * Splits text at tabs or semicolons, or else at commas. A cell in quotation marks can contain them.
+ * Returns the character that separates the cells: a tab or a semicolon, or else a comma.
  * @param {string} text
  */
-function readCsv(text) {
+function guessSeparator(text) {
   const start = text.slice(0, 2000).replace(/"[^"]*"/g, "");
+  // Below a header such as "Street,Number,Comment", a stray semicolon or tab is part of a cell. A title such as
+  // "Addresses, Lund" looks like such a header, so the commas must also be in the majority.
+  const [firstLine] = start.trim().split("\n");
+  const hasCommaHeader = /^\D*,/.test(firstLine) && !/[\t;]/.test(firstLine);
+  const hasMostlyCommas = start.split(",").length > start.split(/[\t;]/).length;
+  if (hasCommaHeader && hasMostlyCommas) return ",";
   // Commas separate cells if the first line has one without a space after it, or before any digit, as in "Street, Number".
   // So "Main Street 4, 6, 8" in a plain list stays one cell.
   const hasCommas = /^[^\n]*,(?! )|^[^\n\d]*,/.test(start.trim());
-  const separator = ["\t", ";"].find((candidate) => start.includes(candidate)) ?? (hasCommas ? "," : ";");
+  return ["\t", ";"].find((candidate) => start.includes(candidate)) ?? (hasCommas ? "," : ";");
+}
+
+/**
+ * Splits text into rows and cells. A cell in quotation marks can contain the separator.
+ * @param {string} text
+ */
+function readCsv(text) {
+  const separator = guessSeparator(text);
   // Captures a quoted or a plain cell, and what ends it: the separator, a line break or the end of the text.
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`, "g");
   /** @type {Sheet} */

@@ -5,10 +5,13 @@ import "./browser.mjs";
 
 // lit-html needs these while it loads.
 Object.assign(document, { createTreeWalker: () => ({}), createComment: () => ({}) });
+// The API client listens for the page being left.
+globalThis.addEventListener = () => {};
 const { listAddresses } = await import("../../../web/screens/campaign/import/address_rows.js");
 const { openAddresses } = await import("../../../web/screens/campaign/import/address_file.js");
 const { divide, planAreas } = await import("../../../web/screens/campaign/import/area_plan.js");
 const { readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
+const { AreaBatch } = await import("../../../web/screens/campaign/import/area_batch.js");
 
 const ring = (from, to) => [0, 1, 2, 3, 0].map((corner) => [corner % 3 ? to : from, corner > 1 ? to : from]);
 const WITH_HOLE = [{ type: "Polygon", coordinates: [ring(0, 10), ring(4, 6)] }];
@@ -167,4 +170,21 @@ test("stairs, floors, municipalities and coordinates in a table tell homes apart
 test("an unread column is named if it tells duplicates apart", async () => {
   const rows = ["Adress;Lgh;Flygel;Hyra", "Ågatan 4;1101;Norra;5", "Ågatan 4;1101;Södra;5", "Ågatan 4;1102;Norra;6"];
   assert.deepEqual((await readList(rows.join("\n"))).differing, ["Flygel"]);
+});
+
+test("a retry stores the addresses that an unanswered attempt put into the empty area", async (context) => {
+  const emptyArea = { id: "empty", entrances: [] };
+  const afterLostResponse = { ...emptyArea, entrances: [{ label: "Ågatan 1" }] };
+  const patches = [];
+  context.mock.method(globalThis, "fetch", async (_url, { method, body }) => {
+    if (method === "PATCH") patches.push(JSON.parse(body));
+    // This one body serves as both the access token and the list of areas.
+    return Response.json({ token: "t", items: [afterLostResponse], next: null });
+  });
+  const choices = { name: "Centrum", size: { doors: 60, addresses: 40 }, isByDoor: false };
+  await new AreaBatch("1280", "12800101", emptyArea).store(readAddresses("Ågatan 1\nÅgatan 2"), choices);
+  assert.deepEqual(
+    patches[0].entrances.map(({ label }) => label),
+    ["Ågatan 1", "Ågatan 2"],
+  );
 });

@@ -85,7 +85,8 @@ export class AreaBatch {
   async #fetchAreasWithAddresses() {
     if (!this.districtCode) return [];
     const areas = await getAll("/campaign/areas", { query: { unit: this.unit, district: this.districtCode } });
-    return areas.filter(({ entrances }) => entrances.length);
+    // An attempt whose response was lost may have filled `emptyArea`. This one overwrites it, so those addresses are free.
+    return areas.filter(({ id, entrances }) => entrances.length && id !== this.emptyArea?.id);
   }
 
   /**

@@ -95,10 +95,19 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
     page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()
     expect(page.locator(".duplicate")).to_contain_text(PROPOSAL)
     page.locator(".toolbar").get_by_role("button", name="Ta med i rådslag").click()
+    # The draft is created before the wording is refused, and the second attempt must reuse it.
+    page.get_by_label("Formulering").fill("Skriv till buss@example.org om bussen.")
+    page.get_by_label("Rådslagets fråga").fill("Vad?")
+    press_last(page, "Lägg till i utkastet")
+    expect(page.locator(".ds-error-summary")).to_be_visible()
     page.get_by_label("Formulering").fill("Bussen ska gå varje timme.")
     page.get_by_label("Rådslagets fråga").fill("Vad ska vi driva?")
     press_last(page, "Lägg till i utkastet")
     expect(page.get_by_text("2 förslag är med i utkastet.")).to_be_visible()
+    drafts_path = f"/consultations?unit={OTHER_BRANCH}&status=draft"
+    drafts = ok(embedded.call("GET", "campaign", drafts_path))["items"]
+    own_questions = [draft["question"] for draft in drafts if draft["unit"] == OTHER_BRANCH]
+    assert own_questions == ["Vad ska vi driva?"]
 
     expect(page.locator(".proposal")).to_contain_text("Väntar i ett utkast")
     expect(page.locator(".proposal")).to_contain_text("Bussen ska gå varje timme.")

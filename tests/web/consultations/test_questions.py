@@ -47,8 +47,16 @@ def test_member_answers_once_and_officer_follows_turnout(
         phone.goto(f"/me/consultations/{asked}")
         press(phone, "Nej")
         check_accessibility(phone)
+        unsaved_while_sending: list[str] = []
+
+        def note_unsaved(route: Route) -> None:
+            unsaved_while_sending.extend(phone.locator("[data-unsaved]").all_inner_texts())
+            route.continue_()
+
+        phone.route("**/me/consultation-answers", note_unsaved)
         press(phone, "Skicka svaret")
         expect(phone.get_by_text("Ditt svar är sparat.")).to_be_focused()
+        assert unsaved_while_sending == ["Skickar svaret …"]
 
     link_token = consultation_link_token(embedded.running["access"], asked, member.member_id)
     token = ok(embedded.call("POST", "access", "/consultation-links/token", {"token": link_token}))[

@@ -128,7 +128,8 @@ export class Answering {
    * @param {{isMain?: boolean}} options Whether this is the screen's primary action.
    */
   form(question, { isMain = true } = {}) {
-    const isUnsent = Boolean(this.#ballot?.answers.size) || this.#progress === "waiting";
+    const isOnItsWay = this.#progress === "sending" || this.#progress === "waiting";
+    const isUnsent = Boolean(this.#ballot?.answers.size) || isOnItsWay;
     return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#renderWhyNoButtons(question) ?? this.#renderButtons(question, isMain)}</div>`;
   }
 

@@ -84,3 +84,7 @@ def test_member_answers_once_and_officer_follows_turnout(
     page.get_by_label("Skäl").fill("Fel vecka.")
     press(page, "Dra tillbaka")
     expect(page.get_by_text("Skälet: Fel vecka.")).to_be_visible()
+
+    sign_in(page, embedded, "programme_officer", "gavleborg", home=BRANCH)
+    page.goto("/consultations?list=local")
+    expect(page.get_by_role("table", name="Lokala rådslag")).to_contain_text(QUESTION)

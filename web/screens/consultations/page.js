@@ -57,7 +57,7 @@ export default function consultations({ unit, query }) {
   );
   /** @type {Table<Consultation>} */
   const table = new Table({
-    label: t("consultations.list.own"),
+    label: t(local ? "consultations.list.local" : "consultations.list.own"),
     key: ({ id }) => id,
     empty: emptyState(
       local ? t("consultations.none_local") : t("consultations.none", { button: t("consultations.new") }),

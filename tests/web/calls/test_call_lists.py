@@ -384,3 +384,24 @@ def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> No
     press_last(page, "Ring nästa")
     expect(page.locator("dialog a[href='tel:+46846500400']")).to_be_visible()
     expect(page.locator("a[href^='sms:']")).to_have_count(0)
+
+
+def test_other_answer_takes_back_the_call_of_a_failed_joining(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    name = "Linnéa Lindén"
+    send_form(embedded, unit)
+    sign_in(page, embedded, unit=unit)
+    page.goto("/calls?list=prospects")
+    answer(page, name, "Blev medlem")
+    page.get_by_role("textbox", name="Telefon").fill("12")
+    press_last(page, "Registrera")
+    expect(page.get_by_role("textbox", name="Telefon")).to_have_attribute("aria-invalid", "true")
+
+    page.get_by_label("Tackade nej").check()
+    press_last(page, "Spara")
+    open_list(page, "Klara senaste 30 dagarna", 1)
+    page.get_by_role("link", name=name).click()
+
+    history = page.locator(".card").filter(has=page.get_by_role("heading", name="Historik"))
+    expect(history).to_contain_text("Tackade nej")
+    expect(history).not_to_contain_text("Blev medlem")

@@ -47,7 +47,7 @@ export class CallForm {
   #interests;
   /** @type {import("../../ui/resource.js").Resource<Training["UpcomingSession"][]> | undefined} */
   #sessions;
-  /** The ids are made once, so that a second attempt saves nothing twice. */
+  /** A second attempt has the same ids, so that it saves nothing twice. */
   #ids = {
     member: newId(),
     call: newId(),
@@ -157,6 +157,22 @@ export class CallForm {
   }
 
   /**
+   * Takes back what a failed attempt has saved, and the form no longer has. For example, the call "joined" was saved, the
+   * new member was rejected, and the officer has now chosen another answer.
+   * @param {Map<string, Entry>} wantedEntries
+   */
+  async #removeAbandonedEntries(wantedEntries) {
+    for (const [name, id] of Object.entries(this.#ids)) {
+      const savedEntry = this.#saved.get(id);
+      if (!savedEntry || wantedEntries.has(id)) continue;
+      await savedEntry.remove(id);
+      this.#saved.delete(id);
+      // The removed record keeps its id, so saving that entry again needs a new one.
+      Object.assign(this.#ids, { [name]: newId() });
+    }
+  }
+
+  /**
    * Makes a member of a prospect who has said yes.
    * @param {Values} values
    */
@@ -206,6 +222,7 @@ export class CallForm {
   async #saveAll(values) {
     const entries = this.#entries(values);
     if (!entries.size) throw new ValidationError({ answer: t("calls.choose_something") });
+    await this.#removeAbandonedEntries(entries);
     for (const [id, entry] of entries) await this.#saveEntry(id, entry);
     this.isHalfSaved = false;
     return {

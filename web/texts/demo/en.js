@@ -1,7 +1,7 @@
 export default {
   about_samtal:
     "Samtal is software that helps {party.a} recruit, talk to voters and hold courses, and counts the results.",
-  invented: "All people and numbers are invented.",
+  invented: "All the data is invented.",
   switch: "Switch role",
   choose: "Try a role",
   current: "Now",

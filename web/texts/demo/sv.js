@@ -1,7 +1,7 @@
 export default {
   about_samtal:
     "Samtal är ett verktyg som hjälper {party.a} att värva, prata med väljare och hålla kurser, och som räknar resultaten.",
-  invented: "Alla personer och siffror är påhittade.",
+  invented: "Alla uppgifter är påhittade.",
   switch: "Byt roll",
   choose: "Prova en roll",
   current: "Nu",

@@ -159,9 +159,11 @@ export function rememberActingUnit(unitCode) {
 async function chooseGrant(lastUsed, route, urlUnitCode) {
   const ownUnits = unitsWithOpenRole(lastUsed);
   if (ownUnits.length < 2) return lastUsed;
-  const candidates = await findCandidateUnits(ownUnits, lastUsed, urlUnitCode);
+  const lastUsedCanOpen = canOpen(sessionOf(lastUsed), route);
+  if (lastUsedCanOpen && urlUnitCode === lastUsed.unit) return lastUsed; // This saves the request for the unit.
+  const candidates = await findCandidateUnits(ownUnits, urlUnitCode);
   const isLastUsedCandidate = candidates.some((unit) => unit === lastUsed.unit);
-  if (isLastUsedCandidate && canOpen(sessionOf(lastUsed), route)) return lastUsed;
+  if (lastUsedCanOpen && isLastUsedCandidate) return lastUsed;
   for (const otherUnit of candidates.filter((unit) => unit !== lastUsed.unit)) {
     const grant = await renewGrant(otherUnit);
     if (canOpen(sessionOf(grant), route)) return grant;
@@ -172,13 +174,12 @@ async function chooseGrant(lastUsed, route, urlUnitCode) {
 
 /**
  * Returns the units that `chooseGrant` may choose among. Normally that is all of the person's own. But if the URL names
- * another unit than the last used, it is only those that contain the named unit, the nearest first.
+ * a unit, it is only those that contain it, the nearest first.
  * @param {string[]} ownUnits
- * @param {Grant} lastUsed
  * @param {string | null} urlUnitCode
  */
-async function findCandidateUnits(ownUnits, lastUsed, urlUnitCode) {
-  if (!urlUnitCode || urlUnitCode === lastUsed.unit) return ownUnits;
+async function findCandidateUnits(ownUnits, urlUnitCode) {
+  if (!urlUnitCode) return ownUnits;
   const urlUnit = await getUnit(urlUnitCode).catch(() => null);
   if (!urlUnit) return ownUnits;
   const containingUnits = [urlUnit.code, ...urlUnit.ancestors];

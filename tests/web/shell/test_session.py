@@ -63,6 +63,17 @@ def test_menu_and_links_choose_among_several_roles(page: Page, embedded: System)
     expect(person).to_contain_text("Verksamhetsansvarig")
 
 
+def test_link_does_not_switch_to_a_role_below_its_unit(page: Page, embedded: System) -> None:
+    officer = sign_in(page, embedded, "treasurer", BRANCH)
+    officer.appoint("programme_officer", "vasterbotten")
+    page.goto("/activities?unit=vasterbotten")
+    expect(page.locator("h1")).to_have_text("Kalender")
+
+    page.goto("/members/import?unit=vasterbotten")
+
+    expect(page.locator(".person")).to_contain_text("Verksamhetsansvarig")
+
+
 def test_confirmation_repeats_the_request_and_sessions_end(page: Page, embedded: System) -> None:
     officer = Member(embedded, BRANCH)
     officer.appoint("registrar", BRANCH)

@@ -150,7 +150,7 @@ async function runUndo(undo) {
     return { successMessage: undone, rowId };
   });
   // If the undo failed, the toast now says so. Keep the button, so that it can be tried again.
-  if (current?.colour === FAILURE_COLOUR) current = { ...current, undo, undone };
+  if (current?.colour === FAILURE_COLOUR) current = { ...current, undo, undone, rowId };
   rerender();
   restoreFocus();
 }

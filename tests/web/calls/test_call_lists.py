@@ -301,6 +301,18 @@ def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System
     expect(rows).to_have_text(names[:3])
     assert reads[3:] == [reads[2]] * 2
 
+    # An undo that has failed once keeps the pages too.
+    answer(page, "Cia Sida", "Vill lämna")
+    press_last(page, "Spara")
+    expect(rows).to_have_text(["Ada Sida", "Bo Sida", "Dan Sida"])
+    page.context.set_offline(True)
+    press_last(page, "Ångra")
+    expect(page.locator(".toast")).to_contain_text("Inget svar från servern")
+    page.context.set_offline(False)
+    press_last(page, "Ångra")
+    expect(page.locator(".toast")).to_contain_text("Ångrat.")
+    expect(rows).to_have_text(names[:3])
+
 
 def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System) -> None:
     unit = unused_branch()

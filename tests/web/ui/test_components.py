@@ -114,6 +114,23 @@ def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
     assert bodies == [{"name": "Åsa"}, {}]
 
 
+def test_toast_leaves_the_buttons_of_a_long_form_free(screen: Page) -> None:
+    screen.evaluate("""async () => {
+      const main = document.querySelector("script[src]").src;
+      const { showErrorToast } = await import(new URL("../ui/mutation.js", main));
+      const fields = (f) => f.textarea("text", "Text", { rows: 40 });
+      openFormDialog({ title: "Lång", fields, save: async () => {} });
+      showErrorToast("Det gick inte att spara ändringen. Försök igen om en stund.");
+    }""")
+    toast = screen.locator("dialog .toast")
+    expect(toast).to_be_in_viewport(ratio=1)
+    is_on_top = """(button) => {
+      const { x, y, width, height } = button.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2) === button;
+    }"""
+    assert screen.get_by_role("button", name="Spara").evaluate(is_on_top)
+
+
 def test_back_and_escape_close_only_the_dialog(screen: Page) -> None:
     opener = screen.get_by_role("button", name="Ny")
     for leave in (screen.go_back, lambda: screen.keyboard.press("Escape")):

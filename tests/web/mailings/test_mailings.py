@@ -164,6 +164,11 @@ def test_mailing_to_participants_says_whom_it_leaves_out(page: Page, embedded: S
 
     choose_more(page, "Skriv till deltagarna")
 
+    # The participants stay among the choices, even after another list and a reload.
+    lists = page.locator("select[name=member_list]")
+    lists.select_option("all")
+    page.reload()
+    lists.select_option("custom")
     audience = page.locator(".audience")
     expect(audience).to_contain_text("1 medlem får mejlet")
     expect(audience).to_contain_text("3 deltagare får inte mejlet")

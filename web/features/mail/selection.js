@@ -119,6 +119,7 @@ export const draftKey = (session) => `mailing:${session.subject}`;
  */
 export function openMailingForm(session, unit, selection, leftOut = []) {
   const draft = JSON.parse(sessionStorage.getItem(draftKey(session)) ?? "{}");
+  delete draft.customSelection; // The form has kept it from an earlier visit.
   sessionStorage.setItem(draftKey(session), JSON.stringify({ ...draft, selection, leftOut }));
   location.assign(buildUrl("/mailings/new", { unit }));
 }

@@ -37,7 +37,16 @@ import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 import "./results.js";
 
-/** @typedef {{id: string, selection: Selection, leftOut: LeftOut[], subject: string, text: string, time?: string}} Draft */
+/**
+ * @typedef {object} Draft
+ * @property {string} id
+ * @property {Selection} selection
+ * @property {Selection} [customSelection] Stays among the choices while the officer tries a named list.
+ * @property {LeftOut[]} leftOut
+ * @property {string} subject
+ * @property {string} text
+ * @property {string} [time]
+ */
 
 /** The value that stands for the custom selection among the named lists. */
 const CUSTOM = "custom";
@@ -73,9 +82,9 @@ class Composer {
     const stored = JSON.parse(sessionStorage.getItem(this.storageKey) ?? "{}");
     /** @type {Draft} */
     this.draft = { id: newId(), selection: {}, leftOut: [], subject: "", text: "", ...stored };
-    const { member_ids, interest, competence } = this.draft.selection;
-    /** Stays among the choices while the officer tries a named list. Null if there is none. */
-    this.customSelection = member_ids || interest || competence ? this.draft.selection : null;
+    const { selection } = this.draft;
+    if (selection.member_ids || selection.interest || selection.competence) this.draft.customSelection = selection;
+    const { interest, competence } = this.draft.customSelection ?? {};
     /** The names of interests and competences, with which the custom selection is described. */
     this.vocabulary = createResource(async () => (interest || competence ? fetchVocabulary() : []));
     this.audience = createResource(() => this.#fetchAudience());
@@ -114,8 +123,7 @@ class Composer {
 
   /** @param {Fields} fields */
   #renderFields(fields) {
-    const { selection, subject } = this.draft;
-    const custom = this.customSelection;
+    const { selection, customSelection: custom, subject } = this.draft;
     const customChoices = custom ? [{ value: CUSTOM, label: describeSelection(custom, this.vocabulary.value) }] : [];
     const lists = [...customChoices, ...recipientChoices()];
     const choice = selection === custom ? CUSTOM : choiceOf(selection);

@@ -184,6 +184,24 @@ def test_mailing_to_participants_says_whom_it_leaves_out(page: Page, embedded: S
     assert recipients(embedded, "Ta med ficklampa") == [seated.email]
 
 
+def test_mailing_without_any_e_mail_asks_about_letters(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    joined_on = today().isoformat()
+    member = {"unit": unit, "name": "Bo Brev", "source": "import", "joined_on": joined_on}
+    assert embedded.call("POST", "membership", "/members", member).ok
+    sign_in(page, embedded, "secretary", unit)
+    embedded.settle()
+    page.goto("/members")
+    page.get_by_label("Välj Bo Brev").check()
+    press(page, "Skriv till dem")
+    write(page, "Bara på papper")
+
+    press(page, "Skicka …")
+
+    press(page.get_by_role("dialog", name="Göra ett utskick med bara brev?"), "Gör utskicket")
+    expect(page.get_by_role("link", name="Skriv ut brev")).to_be_visible()
+
+
 def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     page.goto("/settings?tab=mail")

@@ -179,6 +179,14 @@ class Composer {
     // Members without a working e-mail address can get a printed letter instead.
     const letters = describeLetters(audience, selection);
     if (!count && !letters) throw new ValidationError({ member_list: t("mailings.nobody") });
+    if (!count) {
+      return confirm({
+        title: t("mailings.letters_only_ask"),
+        message: `${letters} ${this.message.summary()}`,
+        confirmLabel: t("mailings.letters_only_confirm"),
+        isDestructive: false,
+      });
+    }
     const toProspects = selection.member_list === "prospects";
     const params = { subject: this.#content().subject, unit: this.unit.name };
     const explanation = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", params);

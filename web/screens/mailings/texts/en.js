@@ -44,6 +44,8 @@ export default {
   "mailings.left_out.other_unit": "Members of other units",
   "mailings.left_out.over_limit": "More than a selection can hold",
   "mailings.left_out.waiting": "On the waiting list",
+  "mailings.letters_only_ask": "Make a mailing with letters only?",
+  "mailings.letters_only_confirm": "Make the mailing",
   "mailings.list": "List",
   "mailings.live": "The numbers update by themselves. You can leave the page.",
   "mailings.local": "No mail server is used here. Messages stay in the local mailbox and reach nobody.",

@@ -44,6 +44,8 @@ export default {
   "mailings.left_out.other_unit": "Medlemmar i andra enheter",
   "mailings.left_out.over_limit": "Fler än ett urval rymmer",
   "mailings.left_out.waiting": "Står i kö",
+  "mailings.letters_only_ask": "Göra ett utskick med bara brev?",
+  "mailings.letters_only_confirm": "Gör utskicket",
   "mailings.list": "Lista",
   "mailings.live": "Siffrorna uppdateras av sig själva. Du kan lämna sidan.",
   "mailings.local": "Ingen mejlserver används här. Mejlen stannar i den lokala brevlådan och når ingen.",

@@ -1,5 +1,18 @@
-/** How many members each unit below a district or the party still has to offer a kind of training. */
+/**
+ * The card on `/courses` in which officers of a district, or of the whole party, compare the units directly below.
+ *
+ * The party has an *obligation* to offer certain members a kind of training by a deadline, such as an introduction for
+ * each new member. For one kind, the card's table counts each unit's members by *stage*:
+ *
+ *     owed        have not had their offer yet
+ *     late        those of the owed whose deadline has passed
+ *     offered     have had an offer, but have not completed the course
+ *     took_part   have completed the course
+ *
+ * For each of the first three stages, `/courses` can list a unit's members by name, so those counts are links.
+ */
 
+/** @import { Column } from "../../ui/table.js" */
 /** @import { Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { formatNumber } from "../../texts/formats.js";
@@ -13,24 +26,40 @@ import { buildUrl } from "../../ui/url.js";
 import { countsOf } from "./count.js";
 import { t } from "./texts/index.js";
 
-/** @type {(unit: Unit, kind: Training["ObligationResponse"]["kind"]) => () => unknown} */
+/** @typedef {Training["SummaryResponse"]} Summary */
+
+/**
+ * Starts to load the counts, and returns the function that renders the card.
+ * @param {Unit} unit
+ * @param {Training["ObligationResponse"]["kind"]} kind
+ * @returns {() => unknown}
+ */
 export function createByUnitCard(unit, kind) {
   const title = t("courses.by_unit", { kind: courseKindName(kind) });
   /** @param {string} code */
   const renderUnitLink = (code) => html`<a href=${buildUrl("/courses", { unit: code, kind })}>${unitName(code)}</a>`;
-  /** @typedef {Training["SummaryResponse"]} Summary */
   const summaries = createResource(() => get("/training/obligations/summaries", { query: { unit: unit.code, kind } }));
-  /** @type {(stage: "owed" | "late" | "offered") => import("../../ui/table.js").Column<Summary>} */
-  const listColumn = (stage) => ({
-    label: t(`courses.stage.${stage}`),
-    // The row of the unit itself leaves out the units below, which its list would include.
-    cell: (row) =>
-      row.unit === unit.code
-        ? formatNumber(countsOf(row)[stage])
-        : countLink(countsOf(row)[stage], buildUrl("/courses", { unit: row.unit, kind, stage })),
-    sortBy: (row) => countsOf(row)[stage],
-    isNumber: true,
-  });
+
+  /**
+   * @param {"owed" | "late" | "offered"} stage
+   * @returns {Column<Summary>}
+   */
+  function linkedCountColumn(stage) {
+    /**
+     * The server's summary has no `owed`, so `countsOf` adds that count to the others.
+     * @param {Summary} row
+     */
+    const countIn = (row) => countsOf(row)[stage];
+    /** @param {Summary} row */
+    function renderCount(row) {
+      // Members who belong directly to `unit`, and to no unit below it, are counted in an extra row. That row gets no
+      // links, because the lists of `unit` also include the units below, and so would not match the row's counts.
+      if (row.unit === unit.code) return formatNumber(countIn(row));
+      return countLink(countIn(row), buildUrl("/courses", { unit: row.unit, kind, stage }));
+    }
+    return { label: t(`courses.stage.${stage}`), cell: renderCount, sortBy: countIn, isNumber: true };
+  }
+
   /** @type {Table<Summary>} */
   const table = new Table({
     label: title,
@@ -38,9 +67,10 @@ export function createByUnitCard(unit, kind) {
     empty: emptyState(t("courses.nobody_owed")),
     columns: [
       { label: t("courses.unit"), cell: (row) => renderUnitLink(row.unit), sortBy: (row) => unitName(row.unit) },
-      listColumn("owed"),
-      { ...listColumn("late"), label: t("courses.late_now") },
-      listColumn("offered"),
+      linkedCountColumn("owed"),
+      // This label reads "Of whom late", to show that the column is a part of the previous one.
+      { ...linkedCountColumn("late"), label: t("courses.late_now") },
+      linkedCountColumn("offered"),
       {
         label: t("courses.took_part"),
         cell: (row) => formatNumber(row.took_part),

@@ -1,10 +1,14 @@
 /**
  * Claims, shows and gives back a volunteer's *area*: a set of doors to knock on, which the server assigns to one
- * volunteer at a time. In the `mode` "visits" the volunteer reports each listed door by name. In the mode "tally" doors
- * are only counted. `area.doors` is how many have been knocked on, and `door_count` is how many there are, if known.
+ * volunteer at a time. `entrances` lists its buildings' street doors, each with an address and the doors behind it.
  *
- * `log` is the state that the phone stores and its tabs share, and `updateLog` changes it. `sendAsPhone` makes a request
- * with the phone's token, and calls its first argument if it has had to renew the token and the session.
+ * A *report* tells the server what happened at the doors. In the `mode` "visits" the volunteer reports each listed door
+ * by name. In the mode "tally" doors are only counted. `area.doors` is how many have been knocked on, and `door_count`
+ * is how many there are, if known.
+ *
+ * `log` is not a logger, but the state that the phone stores and its tabs share, and `updateLog` changes it.
+ * `sendAsPhone` makes a request with the phone's access token. If it has to renew the token first, it passes the new
+ * session to `storeSession`.
  */
 
 import { ApiError, hasErrorCode, newId, sendAsPhone } from "../../api/requests.js";
@@ -37,24 +41,25 @@ export async function claimArea(session) {
   await updateLog({ type: "askForArea", request: newRequest });
   const request = log.areaRequest ?? newRequest;
   const isOldRequest = request.id !== newRequest.id;
-  let area = null;
+  let area;
   try {
     area = log.area ?? (await fetchAssignedArea()) ?? (await requestFreeArea(request));
   } catch (error) {
     const wasRefused = error instanceof ApiError;
+    // Without an answer, the server may have assigned an area all the same, so the request stays stored for a retry.
     if (!wasRefused) throw error;
-    if (!isOldRequest) {
-      await receiveArea(null);
-      throw error;
-    }
+    await receiveArea(null);
+    // An old request may have been refused only because it is out of date, so start again with a new request.
+    if (isOldRequest) return claimArea(session);
+    throw error;
   }
   await receiveArea(area);
-  // An old request may be for an earlier canvass, or its area may have been taken back, so make a new request.
+  // The area that an old request was given may have been taken back since, so start again with a new request.
   if (!area && isOldRequest) await claimArea(session);
 }
 
 /**
- * Stores the server's answer, and clears `log.areaRequest`.
+ * Stores the server's answer, and clears `log.areaRequest`, so that the next `claimArea` makes a new request.
  * @param {Area | null} area
  */
 const receiveArea = (area) => updateLog({ type: "receiveArea", area });
@@ -81,13 +86,15 @@ async function requestFreeArea(request) {
 async function fetchAssignedArea() {
   /** @type {Campaign["HeldAreaPage"]} */
   const { items } = await sendAsPhone(storeSession, "/campaign/areas/held");
-  // The page derives the doors of "visits" from the building entrances, so it cannot show such an area without any.
+  // The page derives the doors of "visits" from the entrances, so it cannot show such an area without any. The server
+  // requires entrances of a "visits" area, so this skips only rare cases, such as a mode overridden by an officer.
   const assigned = items.find((area) => area.mode === "tally" || area.entrances.length);
   return assigned ? toStoredArea(assigned) : null;
 }
 
 /**
- * Converts the server's area to the phone's, and replaces the server's list `doors` by a number. It adds:
+ * Converts the server's area to the one that the phone stores. The server's `doors` lists the doors left to
+ * visit, whereas the phone's `doors` counts those knocked on. These fields are added:
  *
  *     advice    what to say at the doors, from the area's campaign
  *     open      the doors that have not been knocked on
@@ -98,11 +105,14 @@ async function fetchAssignedArea() {
  * @returns {Area}
  */
 function toStoredArea(response) {
-  const { campaign, round: _onlyForDoorsLeft, ...fields } = response;
+  // `round` numbers the passes through the area. Only `doorsLeft` needs it, so it is left out of the stored area.
+  const { campaign, round: _round, ...fields } = response;
   const area = { ...fields, advice: campaign?.text, reports: {} };
+  // The response does not say how many doors earlier tallies have covered, so this volunteer counts from 0.
   if (area.mode === "tally") return { ...area, doors: 0, open: [], later: [] };
   const { door_count, open, later } = doorsLeft(response);
-  return { ...area, door_count, open, later, doors: door_count - open.length };
+  const knockedCount = door_count - open.length;
+  return { ...area, door_count, open, later, doors: knockedCount };
 }
 
 /**
@@ -143,7 +153,9 @@ async function postRelease(area, reason) {
     // The server refuses the reason "done" if no door of the area has been reported.
     const isReasonRefused = error instanceof ApiError && error.errors.reason;
     if (reason === "done" && isReasonRefused) return postRelease(area, "unfinished");
-    // An officer may have taken the area back, deleted it, or merged its unit into another.
+    // The volunteer no longer has the area if it has been released before for another reason, as when an officer took
+    // it back ("already_recorded"), or if the assignment has expired ("area_not_assigned"). An officer may also have
+    // deleted the area ("not_found"), or merged its unit into another ("forbidden").
     const isGone = hasErrorCode(error, "already_recorded", "area_not_assigned", "not_found", "forbidden");
     if (!isGone) throw error;
   }

@@ -1,7 +1,23 @@
-/** `/doors/campaigns/{id}`: a campaign's progress, and the goals of the unit and those below it. */
+/**
+ * `/doors/campaigns/{id}`: the page on which officers follow a *campaign*, a period of conversations with voters. A
+ * campaign's stage is "planned" before its first day, then "open", and finally "over".
+ *
+ * The party's units form a tree: the party, its districts, their branches, and the parts of a branch. Each unit can set
+ * a *goal* in the campaign, which is a number of conversations (`target`). `share` is the fraction of the goal reached.
+ *
+ * The page deals with four units:
+ *
+ *     campaign.unit            owns the campaign
+ *     roleUnit                 is where the user holds the role that they are acting in
+ *     chosenUnit               is chosen in the menu, and is `roleUnit` or a unit below it
+ *     campaign.progress.unit   is the unit whose figures are shown: the lower of `chosenUnit` and the owner
+ *
+ * For example, with a district chosen, a campaign of the whole party shows the district's figures, whereas a campaign
+ * of one of its branches shows that branch's figures.
+ */
 
 /** @import { Screen } from "../../../types.js" */
-/** @import { Row } from "./list.js" */
+/** @import { Row as CampaignWithProgress } from "./list.js" */
 import { get, post } from "../../../api/client.js";
 import { fetchStartedFilter } from "../../../features/started.js";
 import { capitalise, compareTexts, formatDay, formatPercent, today } from "../../../texts/formats.js";
@@ -31,27 +47,28 @@ import {
 } from "./progress.js";
 
 /**
- * @typedef {object} Details
- * @property {boolean} mayChange Whether the campaign belongs to a unit within reach, so that the user may change it.
- * @property {boolean} isLocal Whether the unit on screen is a branch, or a part of one.
+ * @typedef {object} PageFacts
+ * @property {boolean} mayChange Whether the campaign's owner is `roleUnit` or below it, so that the user may change it.
+ * @property {boolean} isLocal Whether the figures are those of a branch, or of a part of one.
  * @property {Campaign["SilentResponse"][]} silent The branches that have members, but no conversations for two weeks.
  */
+/** @typedef {CampaignWithProgress & PageFacts} ShownCampaign */
 /**
- * A campaign, with the `progress` of the unit on screen. A goal here is a number of conversations.
- * @typedef {Row & Details} Shown
+ * The progress of a unit directly below the one whose figures are shown.
+ * @typedef {Campaign["CampaignChildResponse"] & {campaign: CampaignWithProgress}} ChildUnitRow
  */
-/** @typedef {Campaign["CampaignChildResponse"] & {campaign: Row}} Child */
 
 /**
  * @param {string} campaign_id
- * @param {string} unitOnScreen
+ * @param {string} chosenUnit
  * @param {string} roleUnit
- * @returns {Promise<Shown>}
+ * @returns {Promise<ShownCampaign>}
  */
-async function fetchCampaign(campaign_id, unitOnScreen, roleUnit) {
+async function fetchCampaign(campaign_id, chosenUnit, roleUnit) {
   const path = { campaign_id };
-  const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), unitOnScreen);
+  const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), chosenUnit);
   const query = { unit: campaign.progress.unit };
+  // A branch counts as started once it has members, so `fetchStartedFilter` returns a test for having members.
   const [mayChange, { kind }, silent, hasMembers] = await Promise.all([
     isWithin(campaign.unit, roleUnit),
     get("/access/unit-tree/{code}", { path: { code: query.unit } }),
@@ -65,51 +82,60 @@ async function fetchCampaign(campaign_id, unitOnScreen, roleUnit) {
 
 /** @type {Screen} */
 export default function campaignScreen({ path, unit, session }) {
-  const shown = createResource(() => fetchCampaign(path.id ?? "", unit.code, session.unit.code));
-  const tableOfChildren = childTable();
-  const tableOfSilent = silentTable();
-  /** @param {Shown} campaign */
+  const campaignResource = createResource(() => fetchCampaign(path.id ?? "", unit.code, session.unit.code));
+  const childUnitsTable = createChildUnitsTable();
+  const silentTable = createSilentTable();
+  /** @param {ShownCampaign} campaign */
   function renderContent(campaign) {
-    const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
+    const { progress, silent } = campaign;
+    const rows = progress.children.map((child) => ({ ...child, campaign }));
     rows.sort((a, b) => compareTexts(a.name, b.name));
     return html`<div class="split">${renderProgressCard(campaign)}${renderAboutCard(campaign)}</div>
       ${renderOnlineCard(campaign)}
-      ${rows.length ? card({ title: t("campaigns.below") }, tableOfChildren.render(rows)) : nothing}
-      ${campaign.silent.length ? card({ title: t("campaigns.silent") }, tableOfSilent.render(campaign.silent)) : nothing}`;
+      ${rows.length ? card({ title: t("campaigns.below") }, childUnitsTable.render(rows)) : nothing}
+      ${silent.length ? card({ title: t("campaigns.silent") }, silentTable.render(silent)) : nothing}`;
   }
   return () => {
-    const { value } = shown;
+    const { value } = campaignResource;
     const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
     return page(
-      { ...heading, back: backTo("results"), ...(value && buttonsOf(value)) },
-      renderResource(shown, renderContent),
+      { ...heading, back: backTo("results"), ...(value && buildButtonOptions(value)) },
+      renderResource(campaignResource, renderContent),
     );
   };
 }
 
-/** @param {Shown} campaign */
-function buttonsOf(campaign) {
+/**
+ * Returns the options of `page` for its main button, which reports conversations, and for its menu.
+ * @param {ShownCampaign} campaign
+ */
+function buildButtonOptions(campaign) {
   const { id, mayChange, isLocal, progress } = campaign;
   const isOpen = campaignStage(campaign) === "open";
   const menuItems = [
     isOpen && isLocal && button(t("campaigns.choose_areas"), () => chooseAreas(id, progress.unit)),
     mayChange && button(t("doors.change"), () => changeCampaign(campaign)),
-    mayChange && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
-    mayChange && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
+    mayChange && isOpen && button(t("campaigns.end"), () => confirmAndEnd(campaign), { isDestructive: true }),
+    mayChange &&
+      !progress.conversations &&
+      button(t("doors.delete"), () => confirmAndDelete(campaign), { isDestructive: true }),
   ];
   return { actions: isOpen && renderAddReportButton({ unit: progress.unit, campaign_id: id }), menuItems };
 }
 
-/** @param {Shown} campaign */
+/** @param {ShownCampaign} campaign */
 function renderProgressCard(campaign) {
   const { progress } = campaign;
   const actions = button(t("campaigns.set_goal"), () => setGoal(campaign.id, progress), { ariaContext: progress.name });
+  // The *pace* is the fraction of the campaign's days that have passed, and only an open campaign with a last day has
+  // one. The bar draws it as a line, which the text "campaigns.pace" explains.
+  const hasPaceLine = paceOf(campaign) !== undefined;
   const goal =
     progress.share === null
       ? html`<p class="soft">${t("campaigns.no_goal")}</p>`
       : html`<p>${t("campaigns.reached", { share: formatPercent(progress.share), count: progress.target ?? 0 })}</p>
           ${renderCampaignBar(campaign, progress.share)}
-          ${paceOf(campaign) === undefined ? nothing : html`<small class="soft">${t("campaigns.pace")}</small>`}`;
+          ${hasPaceLine ? html`<small class="soft">${t("campaigns.pace")}</small>` : nothing}`;
   const counts = renderNumbers([
     [t("campaigns.conversations"), progress.conversations],
     [t("campaigns.volunteers"), progress.volunteers],
@@ -121,7 +147,7 @@ function renderProgressCard(campaign) {
   );
 }
 
-/** @param {Shown} campaign */
+/** @param {ShownCampaign} campaign */
 function renderAboutCard(campaign) {
   const pairs = descriptionList([
     [t("doors.status"), renderStageTag(campaign)],
@@ -135,12 +161,20 @@ function renderAboutCard(campaign) {
   );
 }
 
-/** @param {Shown} campaign */
+/**
+ * Renders what officers have written for members who campaign online: `share_texts` to post, for example on social
+ * media, and `arguments` to use in discussions. Members see these texts on their own pages while the campaign is open.
+ * @param {ShownCampaign} campaign
+ */
 function renderOnlineCard(campaign) {
   const hasTexts = campaign.share_texts.length + campaign.arguments.length > 0;
+  // Once the campaign is over, no member would see new texts, so only existing texts can still be edited.
   const canWrite = campaign.mayChange && (hasTexts || campaignStage(campaign) !== "over");
   if (!canWrite && !hasTexts) return nothing;
-  /** @type {(title: string, texts: string[]) => unknown} */
+  /**
+   * @param {string} title
+   * @param {string[]} texts
+   */
   const renderList = (title, texts) =>
     texts.length ? html`<h3>${title}</h3>${texts.map((text) => html`<p class="text-panel">${text}</p>`)}` : nothing;
   const actions = canWrite && button(t("online.write"), () => changeOnlineTexts(campaign));
@@ -151,8 +185,8 @@ function renderOnlineCard(campaign) {
   );
 }
 
-/** @param {Shown} campaign */
-function end({ id, name }) {
+/** @param {ShownCampaign} campaign */
+function confirmAndEnd({ id, name }) {
   const question = { title: t("campaigns.end_title", { name }), message: t("campaigns.end_about") };
   return confirmAndMutate({ ...question, confirmLabel: t("campaigns.end") }, async () => {
     await post("/campaign/campaigns/{campaign_id}/end", { path: { campaign_id: id }, body: { ended_on: today() } });
@@ -160,8 +194,8 @@ function end({ id, name }) {
   });
 }
 
-/** @param {Shown} campaign */
-function discard({ id, name }) {
+/** @param {ShownCampaign} campaign */
+function confirmAndDelete({ id, name }) {
   const question = { title: t("doors.delete_title", { name }), message: t("campaigns.delete_about") };
   return confirmAndMutate({ ...question, confirmLabel: t("doors.delete") }, async () => {
     await deleteCampaign(id);
@@ -172,8 +206,8 @@ function discard({ id, name }) {
 /** @param {{unit: string, name: string}} row */
 const renderUnitLink = ({ unit, name }) => html`<a href=${currentUrlWith({ unit })}>${name}</a>`;
 
-/** @returns {Table<Child>} */
-function childTable() {
+/** @returns {Table<ChildUnitRow>} */
+function createChildUnitsTable() {
   return new Table({
     label: t("campaigns.below"),
     key: (row) => row.unit,
@@ -199,7 +233,7 @@ function childTable() {
 }
 
 /** @returns {Table<Campaign["SilentResponse"]>} */
-function silentTable() {
+function createSilentTable() {
   return new Table({
     label: t("campaigns.silent"),
     key: (row) => row.unit,

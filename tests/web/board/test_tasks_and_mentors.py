@@ -5,7 +5,7 @@ from datetime import timedelta
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
-from tests.access.client import Member
+from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
@@ -140,3 +140,12 @@ def test_chair_ticks_a_commitment_from_the_board(page: Page, embedded: System) -
     check_accessibility(page)
     choose_list(page, str(today().year - 1))
     expect(page.get_by_text("0 av era egna")).to_be_visible()
+
+    # A past year's commitment could not be ticked again, so it cannot be reopened.
+    commitments = ok(embedded.call("GET", "membership", "/commitments?unit=1438"))["items"]
+    key = next(commitment["key"] for commitment in commitments if commitment["fulfilled_on"])
+    last_year = {"fulfilled_on": f"{today().year - 1}-12-31"}
+    ok(embedded.call("POST", "membership", f"/units/1438/commitments/{key}", last_year))
+    page.reload()
+    expect(page.get_by_text("1 av era egna")).to_be_visible()
+    expect(page.get_by_role("button", name="Inte gjort:")).to_have_count(0)

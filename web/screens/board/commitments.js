@@ -63,22 +63,21 @@ function commitmentEntry(unit, year, commitment) {
   const linksToTargets = commitment.about_targets && year >= thisYear();
   const title = linksToTargets ? html`<a href=${targetsUrl({ unit, year })}>${undertaking}</a>` : undertaking;
   const automaticEvent = translate(commitment.fulfilled_by);
-  const isManual = !automaticEvent;
+  // Ticking records today's date, so it works only for this year. Reopening another year's could not be taken back.
+  const canToggle = !automaticEvent && year === thisYear();
   const toggle = () => toggleFulfilment(unit, commitment);
   if (commitment.fulfilled_on) {
     return {
       leading: icon("check"),
       title,
       description: formatDay(commitment.fulfilled_on),
-      trailing: isManual && button(t("plan.reopen"), toggle, { variant: "tertiary", ariaContext: undertaking }),
+      trailing: canToggle && button(t("plan.reopen"), toggle, { variant: "tertiary", ariaContext: undertaking }),
     };
   }
-  // The button records today's date, so it cannot fulfil another year's commitment.
-  const canFulfil = isManual && year === thisYear();
   return {
     title,
     description: automaticEvent && t("plan.by_itself", { fact: automaticEvent }),
-    trailing: canFulfil && button(t("plan.fulfil"), toggle, { ariaContext: undertaking }),
+    trailing: canToggle && button(t("plan.fulfil"), toggle, { ariaContext: undertaking }),
   };
 }
 

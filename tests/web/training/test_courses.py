@@ -229,6 +229,16 @@ def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> 
     expect(page.locator("main > .tabs [data-count]")).to_have_attribute("data-count", "3")
 
 
+def test_list_of_the_late_selects_more_than_an_ordinary_page(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    for number in range(50):  # The organiser is the 51st.
+        add_member(embedded, unit, f"Sen Medlem{number}", joined_on=str(add_months(today(), -13)))
+    sign_in(page, embedded, "study_organiser", unit)
+    embedded.settle()
+    page.goto("/courses?stage=late")
+    expect(page.locator(".list-actions")).to_contain_text("51 valda")
+
+
 def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: System) -> None:
     unit = unused_branch()
     guest = add_member(embedded, "2284", "Gun Gäst")

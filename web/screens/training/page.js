@@ -36,6 +36,9 @@ import { t } from "./texts/index.js";
 /** @typedef {{unit: string, kind: Obligation["kind"], stage: (typeof STAGES)[number]}} Filter */
 
 const SESSIONS_SHOWN = 2;
+const PAGE_SIZE = 50;
+/** The most rows that the API returns at once. */
+const MAX_PAGE_SIZE = 500;
 /** The lists of members. "owed" has all who await an offer, and "late" and "due_this_year" each have some of them. */
 const STAGES = /** @type {const} */ (["owed", "late", "due_this_year", "offered"]);
 /** The menu always has these stages. A goal's page links to the other two, which the menu has only while selected. */
@@ -183,8 +186,10 @@ class MemberList {
     // A link such as "Invite the 3 who are waiting" has already said whom to invite. Select them only once, because a
     // reload must not select a member again whom the user has deselected.
     let selectsOnLoad = !MENU_STAGES.includes(filter.stage);
+    // Only loaded rows can be selected, so such a list loads as many as it can.
+    const limit = selectsOnLoad ? MAX_PAGE_SIZE : PAGE_SIZE;
     this.members = createPagedResource(async (cursor) => {
-      const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
+      const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit } });
       // `unitName` starts to load a missing name, so that the units' names load at the same time as the members'.
       for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
       const named = await withNames(items, COURSE_PURPOSES.owed);

@@ -227,6 +227,12 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     )
 
 
+def test_year_menu_shows_a_chosen_year_without_activities(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", unused_branch())
+    page.goto("/activities?list=held&year=2016")
+    expect(page.get_by_label("År", exact=True)).to_have_value("2016")
+
+
 def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedded: System) -> None:
     unit = unused_branch()
     li, bo, ada = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo", "Ada"))

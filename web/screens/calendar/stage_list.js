@@ -91,6 +91,8 @@ function renderStageMenu(filter, years) {
  */
 function renderYearMenu({ stage, year: chosen }, counts) {
   const years = counts.filter((yearCounts) => yearCounts[stage]).map((yearCounts) => yearCounts.year);
+  // The URL can name a year without activities. The menu must still show that the list is filtered.
+  if (chosen && !years.includes(chosen)) years.unshift(chosen);
   if (!chosen && (stage === "upcoming" || years.length < 2)) return nothing;
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ { target }) =>
     location.assign(currentUrlWith({ year: target.value }));

@@ -93,6 +93,20 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()
 
 
+def test_units_to_merge_with_are_in_the_programmes_alphabetical_order(
+    page: Page, embedded: System
+) -> None:
+    # This is how an English browser compares texts, with Ö among the O's.
+    page.add_init_script("""
+        const english = new Intl.Collator("en");
+        String.prototype.localeCompare = function (other) { return english.compare(this, other); };
+    """)
+    sign_in(page, embedded, unit="vasternorrland")
+    page.goto("/units/2262")
+    choose_more(page, "Slå ihop")
+    expect(page.locator(".hits li").last).to_have_text("Örnsköldsvik")
+
+
 def test_party_chair_adds_renames_moves_and_merges_branch(page: Page, embedded: System) -> None:
     def choose(opener: str, other: str) -> None:
         choose_more(page, opener)

@@ -3,6 +3,7 @@
 import { getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
+import { compareTexts } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -102,7 +103,7 @@ function pickOther(title, query, except) {
     search: async (text) =>
       (await units)
         .filter((unit) => unit.open && unit.code !== except && unit.name.toLowerCase().includes(text.toLowerCase()))
-        .sort((first, second) => first.name.localeCompare(second.name)),
+        .sort((first, second) => compareTexts(first.name, second.name)),
     name: (unit) => unit.name,
   });
 }

@@ -87,6 +87,17 @@ def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedde
     expect(row_of(page, OWN, "Medlemsansvarig")).to_contain_text(second.name)
 
 
+def test_member_outside_the_chosen_unit_is_offered_their_own_units(
+    page: Page, embedded: System
+) -> None:
+    member = Member(embedded, "1281")
+    sign_in(page, embedded, "chair", "skane")
+    page.goto(f"/members/{member.member_id}?unit=1280")
+    click(page, "Utse")
+    units = page.get_by_role("dialog").get_by_label("Enhet", exact=True).locator("option")
+    expect(units).to_have_text(["Skåne", "Lund"])
+
+
 def test_ending_a_role_warns_that_its_links_end(page: Page, embedded: System) -> None:
     unit = unused_branch()
     dialog = page.get_by_role("dialog")

@@ -1,9 +1,10 @@
 /** The cards with a member's roles and courses. */
 
-/** @import { Content, Unit } from "../../../types.js" */
+/** @import { Content, Session, Unit } from "../../../types.js" */
 /** @import { Member } from "./membership.js" */
 import { get } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
+import { getUnit } from "../../../api/session.js";
 import { roleName } from "../../../features/roles/own_roles.js";
 import { formatDay } from "../../../texts/formats.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -15,8 +16,8 @@ import { t } from "../texts/index.js";
 /** @param {Member["held_roles"][number]} heldRole */
 export const heldRoleName = ({ title, role }) => title ?? roleName(role);
 
-/** @type {(member: Member, scopes: string[], unit: Unit) => Content} */
-export function renderHeldRolesCard(member, scopes, unit) {
+/** @type {(member: Member, session: Session, unit: Unit) => Content} */
+export function renderHeldRolesCard(member, session, unit) {
   const { held_roles, left_on: leftOn } = member;
   if (leftOn && !held_roles.length) return nothing;
   const entries = held_roles.map((heldRole) => {
@@ -25,10 +26,13 @@ export function renderHeldRolesCard(member, scopes, unit) {
     const period = heldRole.ended_on ? `${from || "?"} – ${formatDay(heldRole.ended_on)}` : since;
     return { title: heldRoleName(heldRole), description: [unitName(heldRole.unit), period].filter(Boolean).join(", ") };
   });
-  const canAppoint = !leftOn && scopes.includes("membership:appoint");
+  const canAppoint = !leftOn && session.scopes.includes("membership:appoint");
   const appoint = async () => {
     const { openAppointment } = await import("../../../features/roles/appoint.js");
-    return openAppointment({ ...member, contact: member }, unit, undefined);
+    // The member may be outside the unit that is chosen in the menu, for example just after a transfer.
+    const memberUnit = await getUnit(member.unit).catch(() => null);
+    const isInChosenUnit = member.unit === unit.code || memberUnit?.ancestors.includes(unit.code);
+    return openAppointment({ ...member, contact: member }, isInChosenUnit ? unit : session.unit, undefined);
   };
   const actions = canAppoint && button(t("person.appoint"), appoint, { variant: "tertiary" });
   const none = html`<p class="soft">${t("person.no_held_roles")}</p>`;

@@ -170,7 +170,7 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
     const steps = renderResource(journey, (loadedJourney) => renderJourneySteps(loadedJourney, member, scopes, unit));
     const cards = [
       renderDetailsCard(member, vocabulary, scopes),
-      renderHeldRolesCard(member, scopes, unit),
+      renderHeldRolesCard(member, session, unit),
       renderCourses(),
     ];
     return page(buildHeading(member, session), html`${banners}${renderPersonColumns(steps, cards, renderHistory())}`);

@@ -31,13 +31,26 @@ def name_of(code: str) -> str:
 
 @cache
 def _unnamed_branches() -> Iterator[str]:
-    """A test that names a district may count or mail all its branches, so those are left out."""
-    source = "".join(file.read_text("utf-8") for file in PROJECT.glob("tests/**/*.py"))
-    named = set(re.findall(r"""["'=/]([\w-]+)""", source))
-    return (
-        unit.code
+    """A test that names a district may count or mail all its branches, so those are left out.
+
+    A run of all the browser tests needs more branches than that leaves. It has an installation of
+    its own, so it continues with the districts that only other tests name.
+    """
+    named = _names_in("tests")
+    named_by_browser_tests = _names_in("tests/web")
+    branches = [
+        unit
         for unit in PROGRAMME.units
         if unit.kind == "branch"
-        and named.isdisjoint({unit.code, unit.parent})
+        and unit.code not in named
+        and unit.parent not in named_by_browser_tests
         and len(unit.name) >= SHORTEST_NAME
-    )
+    ]
+    yield from (branch.code for branch in branches if branch.parent not in named)
+    yield from (branch.code for branch in branches if branch.parent in named)
+
+
+def _names_in(folder: str) -> set[str]:
+    """Return the words in a folder's Python files that could be a unit's code."""
+    source = "".join(file.read_text("utf-8") for file in PROJECT.glob(f"{folder}/**/*.py"))
+    return set(re.findall(r"""["'=/]([\w-]+)""", source))

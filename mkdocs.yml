@@ -128,6 +128,7 @@ nav:
           - contributing/add-a-service.md
           - contributing/nameko.md
           - contributing/make-a-release.md
+          - before-the-first-release.md
       - Reference:
           - contributing/layout.md
           - style.md

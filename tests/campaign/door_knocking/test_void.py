@@ -1,8 +1,18 @@
-"""Tests that voiding a visit or tally reverts the area, campaign and goal totals."""
+"""Tests that voiding a visit or tally reverts the area, campaign and goal totals.
+
+A *visit* reports the outcome at one door, and a *tally* reports only how many doors had each
+outcome. To *void* a report is to withdraw it, so that it no longer counts. A *round* is one pass
+through an area, in which each door counts once. A door is *reached* if somebody opened it.
+
+Conversations are counted in two places, which must agree: in the campaign's progress
+(`in_campaign`), and in the published events from which goals are counted (`in_events`).
+
+A *device* is a volunteer's phone. An officer can void all that one device reported on one day.
+"""
 
 from collections import Counter
 from datetime import date
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID, uuid4
 
 import pytest
@@ -10,7 +20,6 @@ from sqlalchemy import select
 
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.localisation import clock
 from services.campaign.conversations.corrections import correct_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
@@ -31,7 +40,11 @@ from tests.campaign.factories.campaigns import make_campaign, todays_report
 from tests.campaign.factories.outbox import published_events
 from tests.campaign.factories.visits import (
     DAY,
+    ON,
     START,
+    ConversationTotals,
+    DoorState,
+    RoundTotal,
     conversation_totals,
     door_states,
     log_batch,
@@ -46,6 +59,13 @@ from tests.campaign.factories.visits import (
 
 pytestmark = [pytest.mark.frozen(now=START + DAY / 6), pytest.mark.slow]
 
+TODAY = ON  # The day at which the clock is frozen.
+MALMO = "1280"  # A branch in the district of Skåne. Every area in this file lies in Malmö.
+STOCKHOLM = "0180"  # A branch in another district.
+
+EMPTY_ROUND = RoundTotal(round=1, doors=0, reached=0, conversations=0)
+ROUND_WITH_ONE_CONVERSATION = RoundTotal(round=1, doors=1, reached=1, conversations=1)
+
 
 @pytest.fixture
 def campaign_id(database: Database) -> UUID:
@@ -54,56 +74,100 @@ def campaign_id(database: Database) -> UUID:
         return make_campaign(session, starts_on=date(2026, 1, 1))
 
 
-def test_voiding_visit_reverts_totals_and_door_state(database: Database, campaign_id: UUID) -> None:
+def test_voiding_latest_visit_restores_the_earlier_outcome(
+    database: Database, campaign_id: UUID
+) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
-    first = visit_request(area_id, "a", "return_later")
-    last = visit_request(area_id, "a", "conversation", 2)
-    log_batch(database, first, last)
-    assert round_totals(database, area_id) == [(1, 1, 1, 1)]
+    earlier = visit_request(area_id, door="a", outcome="return_later", hours=1)
+    latest = visit_request(area_id, door="a", outcome="conversation", hours=2)
+    log_batch(database, earlier, latest)
+    assert round_totals(database, area_id) == [ROUND_WITH_ONE_CONVERSATION]
     assert next_doors(database, area_id) == []
 
-    for _ in range(2):
-        void_visit(database, last.id)
+    void_visit(database, latest.id)
+    void_visit(database, latest.id)  # A retry must not subtract twice.
 
-    assert round_totals(database, area_id) == [(1, 1, 1, 0)]
-    assert door_states(database, area_id) == {"a": (1, 1, "return_later")}
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 0
-    assert totals.in_events == 0
-    assert log_batch(database, last) == [False]
-    void_visit(database, first.id)
-    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
-    assert door_states(database, area_id) == {"a": (1, 0, None)}
-    assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 1
-    assert totals.in_events == 1
-    voided = [data for name, data in published_events(database) if name == "visits_voided"]
-    assert [(event["conversation"], event["return_later"]) for event in voided] == [(1, 0), (0, 1)]
+    assert round_totals(database, area_id) == [
+        RoundTotal(round=1, doors=1, reached=1, conversations=0)
+    ]
+    assert door_states(database, area_id) == {
+        "a": DoorState(position=1, round=1, outcome="return_later")
+    }
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=0, in_events=0
+    )
+
+
+def test_door_whose_visits_are_all_voided_can_be_visited_again(
+    database: Database, campaign_id: UUID
+) -> None:
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    earlier = visit_request(area_id, door="a", outcome="return_later", hours=1)
+    latest = visit_request(area_id, door="a", outcome="conversation", hours=2)
+    log_batch(database, earlier, latest)
+
+    # Void both visits. Sending a voided visit again does not bring it back.
+    void_visit(database, latest.id)
+    [is_resent_visit_new] = log_batch(database, latest)
+    assert is_resent_visit_new is False
+    void_visit(database, earlier.id)
+    assert round_totals(database, area_id) == [EMPTY_ROUND]
+    assert door_states(database, area_id) == {"a": DoorState(position=1, round=0, outcome=None)}
+
+    # Visit the door again.
+    next_visit = visit_request(area_id, door="a", outcome="conversation", hours=3)
+    [is_next_visit_new] = log_batch(database, next_visit)
+    assert is_next_visit_new is True
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=1, in_events=1
+    )
+
+
+def test_each_voided_visit_is_published_once_with_its_outcome(
+    database: Database, campaign_id: UUID
+) -> None:
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    earlier = visit_request(area_id, door="a", outcome="return_later", hours=1)
+    latest = visit_request(area_id, door="a", outcome="conversation", hours=2)
+    log_batch(database, earlier, latest)
+
+    void_visit(database, latest.id)
+    void_visit(database, latest.id)  # A retry must not publish another event.
+    void_visit(database, earlier.id)
+
+    voided_counts = [
+        {"conversation": event["conversation"], "return_later": event["return_later"]}
+        for name, event in published_events(database)
+        if name == "visits_voided"
+    ]
+    assert voided_counts == [
+        {"conversation": 1, "return_later": 0},
+        {"conversation": 0, "return_later": 1},
+    ]
 
 
 def test_visit_is_voided_together_with_its_conversation(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
-    log_batch(database, visit_request(area_id, "a", "conversation"))
+    log_batch(database, visit_request(area_id, door="a", outcome="conversation"))
 
     with database.transaction() as session:
         conversation_id = session.scalars(select(Conversation.id)).one()
         void_conversation_and_visit(session, conversation_id, "mistake")
 
-    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
+    assert round_totals(database, area_id) == [EMPTY_ROUND]
     assert next_doors(database, area_id) == ["a"]
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 0
-    assert totals.in_events == 0
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=0, in_events=0
+    )
 
 
 def test_corrected_conversation_is_voided_together_with_its_visit(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
-    sent = visit_request(area_id, "a", "conversation")
+    sent = visit_request(area_id, door="a", outcome="conversation")
     log_batch(database, sent)
 
     with database.transaction() as session:
@@ -112,98 +176,149 @@ def test_corrected_conversation_is_voided_together_with_its_visit(
         correction = CorrectionRequest(**vars(report))
         correct_conversation(session, units.load_tree(session), mistake.id, correction)
 
-    assert round_totals(database, area_id) == [(1, 1, 1, 1)]
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 1
-    assert totals.in_events == 1
+    assert round_totals(database, area_id) == [ROUND_WITH_ONE_CONVERSATION]
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=1, in_events=1
+    )
+
     void_visit(database, sent.id)
-    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 0
-    assert totals.in_events == 0
+
+    assert round_totals(database, area_id) == [EMPTY_ROUND]
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=0, in_events=0
+    )
 
 
 def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
-    area_id = make_assigned_area(database, 1000, mode="tally", campaign_id=campaign_id)
-    valid = tally_request(conversation=2)
+    area_id = make_assigned_area(database, number=1000, mode="tally", campaign_id=campaign_id)
+    valid = tally_request(no_answer=4, declined=3, return_later=2, conversation=2)
     mistake = tally_request(conversation=700)
     for request in (valid, mistake):
         submit_tally(database, area_id, request)
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 702
-    assert totals.in_events == 702
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=702, in_events=702
+    )
 
-    for _ in range(2):
+    for _ in range(2):  # A retry must not subtract twice.
         with database.transaction() as session:
             stored, area = lock_report(session, Tally, mistake.id)
             void_tally(session, area, stored, None)
 
-    assert round_totals(database, area_id) == [(1, 11, 7, 2)]
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 2
-    assert totals.in_events == 2
+    # Only the valid tally remains: 11 doors, of which all but the 4 without an answer opened.
+    assert round_totals(database, area_id) == [
+        RoundTotal(round=1, doors=11, reached=7, conversations=2)
+    ]
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=2, in_events=2
+    )
     assert submit_tally(database, area_id, mistake).is_new is False
 
 
+class DeviceAreas(NamedTuple):
+    with_visit: UUID
+    with_tally: UUID
+
+
 class Voided(NamedTuple):
+    """How many reports of each kind were voided. `conversations` were reported outside areas."""
+
     in_areas: Counter[str]
     conversations: int
 
 
-def test_bulk_voiding_is_limited_to_given_device_and_day(
+NOTHING_VOIDED = Voided(in_areas=Counter(), conversations=0)
+ONE_OF_EACH_KIND_VOIDED = Voided(in_areas=Counter(visits=1, tallies=1), conversations=1)
+
+
+def report_conversation(database: Database, campaign_id: UUID, device: str, unit: str) -> None:
+    """Report one conversation today, outside any area."""
+    report = todays_report(
+        id=uuid4(), unit=unit, held_on=TODAY, campaign_id=campaign_id, logged_by=device
+    )
+    with database.transaction() as session:
+        log_conversation(session, units.load_tree(session), report)
+
+
+def report_three_conversations(database: Database, campaign_id: UUID, device: str) -> DeviceAreas:
+    """Send one report of each kind from Malmö today: a visit, a tally and a conversation report."""
+    areas = DeviceAreas(
+        with_visit=make_assigned_area(database, assignee=device, campaign_id=campaign_id),
+        with_tally=make_assigned_area(
+            database, mode="tally", assignee=device, campaign_id=campaign_id
+        ),
+    )
+    log_batch(database, visit_request(areas.with_visit, door="a", outcome="conversation"))
+    submit_tally(database, areas.with_tally, tally_request(conversation=1))
+    report_conversation(database, campaign_id, device, unit=MALMO)
+    return areas
+
+
+def void_device_in_skane(database: Database, device: str, reported_on: date) -> Voided:
+    """Void what the device reported in Skåne on that day, in the same steps as the route."""
+    request = DeviceVoidRequest(
+        unit="skane", logged_by=device, reported_on=reported_on, reason="withdrawn"
+    )
+    in_areas: Counter[str] = Counter()
+    with database.transaction() as session:
+        tree = units.load_tree(session)
+        for area_id in list_areas_of_device(session, tree, request):
+            in_areas += void_in_area(session, area_id, request)
+        batch_size = 50
+        conversations = void_remaining_conversations(session, tree, request, batch_size)
+    return Voided(in_areas=in_areas, conversations=conversations)
+
+
+def test_voiding_device_reverts_each_kind_of_report_once(
     database: Database, campaign_id: UUID
 ) -> None:
-    lost: Any = {"assignee": "lost", "campaign_id": campaign_id}
-    visited = make_assigned_area(database, **lost)
-    counted = make_assigned_area(database, mode="tally", **lost)
-    other = make_assigned_area(database, assignee="kept", campaign_id=campaign_id)
-    log_batch(
-        database, *(visit_request(area_id, "a", "conversation") for area_id in (visited, other))
+    areas = report_three_conversations(database, campaign_id, device="lost")
+
+    first_try = void_device_in_skane(database, device="lost", reported_on=TODAY)
+    retry = void_device_in_skane(database, device="lost", reported_on=TODAY)
+
+    assert first_try == ONE_OF_EACH_KIND_VOIDED
+    assert retry == NOTHING_VOIDED
+    assert round_totals(database, areas.with_visit) == [EMPTY_ROUND]
+    assert round_totals(database, areas.with_tally) == [EMPTY_ROUND]
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=0, in_events=0
     )
-    submit_tally(database, counted, tally_request())
-    with database.transaction() as session:
-        for unit, logger in (("1280", "lost"), ("0180", "lost"), ("1280", "kept")):
-            report = todays_report(
-                id=uuid4(),
-                unit=unit,
-                held_on=clock.today(),
-                campaign_id=campaign_id,
-                logged_by=logger,
-            )
-            log_conversation(session, units.load_tree(session), report)
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 6
-    assert totals.in_events == 6
 
-    def void_all(reported_on: date) -> Voided:
-        request = DeviceVoidRequest(
-            unit="skane", logged_by="lost", reported_on=reported_on, reason="withdrawn"
-        )
-        with database.transaction() as session:
-            tree = units.load_tree(session)
-            area_ids = list_areas_of_device(session, tree, request)
-            voided = sum(
-                (void_in_area(session, area_id, request) for area_id in area_ids), Counter()
-            )
-            return Voided(
-                in_areas=voided,
-                conversations=void_remaining_conversations(session, tree, request, 50),
-            )
 
-    other_day = void_all(date(2026, 3, 1))
-    assert other_day.in_areas == Counter()
-    assert other_day.conversations == 0
-    first = void_all(date(2026, 3, 2))
-    assert first.in_areas == Counter(visits=1, tallies=1)
-    assert first.conversations == 1
-    again = void_all(date(2026, 3, 2))
-    assert again.in_areas == Counter()
-    assert again.conversations == 0
-    totals = conversation_totals(database, campaign_id)
-    assert totals.in_campaign == 3
-    assert totals.in_events == 3
-    assert [round_totals(database, area_id) for area_id in (visited, counted, other)] == [
-        [(1, 0, 0, 0)],
-        [(1, 0, 0, 0)],
-        [(1, 1, 1, 1)],
-    ]
+def test_voiding_device_is_limited_to_given_day(database: Database, campaign_id: UUID) -> None:
+    report_three_conversations(database, campaign_id, device="lost")
+
+    voided = void_device_in_skane(database, device="lost", reported_on=TODAY - DAY)
+
+    assert voided == NOTHING_VOIDED
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=3, in_events=3
+    )
+
+
+def test_voiding_device_is_limited_to_given_device(database: Database, campaign_id: UUID) -> None:
+    report_three_conversations(database, campaign_id, device="lost")
+    other_areas = report_three_conversations(database, campaign_id, device="other")
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=6, in_events=6
+    )
+
+    voided = void_device_in_skane(database, device="lost", reported_on=TODAY)
+
+    assert voided == ONE_OF_EACH_KIND_VOIDED
+    assert round_totals(database, other_areas.with_visit) == [ROUND_WITH_ONE_CONVERSATION]
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=3, in_events=3
+    )
+
+
+def test_voiding_device_is_limited_to_given_district(database: Database, campaign_id: UUID) -> None:
+    report_three_conversations(database, campaign_id, device="lost")
+    report_conversation(database, campaign_id, device="lost", unit=STOCKHOLM)
+
+    voided = void_device_in_skane(database, device="lost", reported_on=TODAY)
+
+    assert voided == ONE_OF_EACH_KIND_VOIDED
+    assert conversation_totals(database, campaign_id) == ConversationTotals(
+        in_campaign=1, in_events=1
+    )

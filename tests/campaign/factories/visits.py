@@ -140,14 +140,22 @@ def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
     ]
 
 
-def door_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
-    """Return the state of each door in the area, keyed by door reference.
+class DoorState(NamedTuple):
+    """A door's position in the door list, from 1, and the round and outcome of its latest visit."""
 
-    A state is (position in the door list, latest round, latest outcome).
-    """
+    position: int | None
+    round: int
+    outcome: str | None
+
+
+def door_states(database: Database, area_id: UUID) -> dict[str, DoorState]:
+    """Return the state of each door in the area, keyed by door reference."""
     query = select(Door).where(Door.area_id == area_id).order_by(Door.ordinal)
     with database.read_only() as session:
-        return {h.reference: (h.ordinal, h.round, h.outcome) for h in session.scalars(query)}
+        return {
+            door.reference: DoorState(door.ordinal, door.round, door.outcome)
+            for door in session.scalars(query)
+        }
 
 
 def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]:
@@ -157,13 +165,21 @@ def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]
         return [door.reference for door in items]
 
 
-def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
-    """Return (round, doors, reached, conversations) for each round."""
+class RoundTotal(NamedTuple):
+    """The doors knocked on in one round, the doors that opened, and the conversations held."""
+
+    round: int
+    doors: int
+    reached: int
+    conversations: int
+
+
+def round_totals(database: Database, area_id: UUID) -> list[RoundTotal]:
+    """Return the area's totals for each round."""
     with database.read_only() as session:
-        items = rounds_of_area(session, area_id)
+        rounds = rounds_of_area(session, area_id)
     return [
-        (round_total.round, round_total.doors, round_total.reached, round_total.conversations)
-        for round_total in items
+        RoundTotal(total.round, total.doors, total.reached, total.conversations) for total in rounds
     ]
 
 

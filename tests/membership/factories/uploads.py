@@ -5,6 +5,7 @@ from collections import Counter
 from contextlib import contextmanager
 from datetime import timedelta
 from pathlib import Path
+from typing import NamedTuple
 from unittest.mock import Mock
 from uuid import uuid4
 
@@ -41,6 +42,13 @@ def line(number: str, name: str = "Åsa Ek", paid="", left="", role="", unit="12
 def read_in_process(task, pieces):
     for answer in reader.run_task(orjson.loads(orjson.dumps(task)), b"".join(pieces)):
         yield orjson.loads(orjson.dumps(answer))
+
+
+class Stored(NamedTuple):
+    """What the database holds of an import: pieces of the uploaded file, and previewed rows."""
+
+    pieces: int
+    rows: int
 
 
 class Upload:
@@ -138,15 +146,16 @@ class Upload:
             pass
         return self
 
-    def stored(self) -> list[int]:
+    def stored(self) -> Stored:
         """Delete the leftovers, and count the pieces and rows that remain."""
         while self.jobs.delete_step():
             pass
         with self.database.read_only() as session:
-            counts = (
-                select(func.count()).where(m.import_id == self.id) for m in (ImportPiece, ImportRow)
+            count = select(func.count())
+            return Stored(
+                pieces=session.scalars(count.where(ImportPiece.import_id == self.id)).one(),
+                rows=session.scalars(count.where(ImportRow.import_id == self.id)).one(),
             )
-            return [session.scalar(count) for count in counts]
 
 
 def appoint(database: Database, vault: Vault, role: str) -> tuple[Caller, object]:

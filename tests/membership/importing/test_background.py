@@ -1,4 +1,16 @@
-"""Tests previews and imports step by step. The reader runs in this process."""
+"""Tests the background jobs that read, preview and apply an uploaded member file.
+
+`Upload(...)` uploads a file and has it *read*, here in the test's own process. The *preview* gives
+each row a status, such as "created" or "rejected", and changes no member. To *apply* the import is
+to make the previewed changes. A *finding* is a remark or question to the uploader.
+
+`line("7")` is a row for member number 7, by default named Åsa Ek and in the branch of Malmö (1280).
+The header is row 1. The jobs work in steps: here a step reads two rows, or creates four members.
+
+`upload.stored()` runs the clean-up job, and counts the remaining *pieces* of the uploaded file and
+the previewed rows. A *protected* row is about a person with a protected identity (*sekretess*),
+who must not be stored. The file is then replaced with a *screened* copy without that row.
+"""
 
 import gzip
 from base64 import b64decode
@@ -46,7 +58,7 @@ from tests.membership.factories.members import (
     published_events,
     seed_member,
 )
-from tests.membership.factories.uploads import HEADER, OPERATOR, Upload, appoint, line
+from tests.membership.factories.uploads import HEADER, OPERATOR, Stored, Upload, appoint, line
 from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 
 pytestmark = pytest.mark.slow
@@ -62,36 +74,42 @@ def test_preview_changes_nothing_and_equals_the_result(
     any_database: Database, vault: Vault
 ) -> None:
     database = any_database
-    for number in "123":
+    for number in ("1", "2", "3"):
         seed_member(database, vault, member_number=number, name="Åsa Ek")
-    before = count_members(database)
-    lines = [line("1"), line("2", paid="2030-12-31"), line("3", left="2025-01-01"), line("4")]
-    upload = Upload(
-        database, vault, *lines, line("5", unit="Atlantis"), line("4"), line("6", role="ordf")
-    )
+    members_before = count_members(database)
+    valid_lines = [line("1"), line("2", paid="2030-12-31"), line("3", left="2025-01-01"), line("4")]
+    unknown_unit = line("5", unit="Atlantis")
+    repeated_number = line("4")
+    new_chair = line("6", role="ordf")
+    upload = Upload(database, vault, *valid_lines, unknown_unit, repeated_number, new_chair)
     expected = ["unchanged", "changed", "ended", "created", "rejected", "rejected", "created"]
 
+    # The preview describes each row, and changes nothing.
     assert upload.preview().statuses == expected
-    assert [row.fields for row in upload.rows[1:5]] == [
-        ["paid_until"],
-        ["left_on", "reason"],
-        [],
-        ["unit"],
-    ]
-    assert count_members(database) == before
+    _, paid_row, departed_row, new_row, unknown_unit_row, *_ = upload.rows
+    assert paid_row.fields == ["paid_until"]
+    assert departed_row.fields == ["left_on", "reason"]
+    assert new_row.fields == []
+    assert unknown_unit_row.fields == ["unit"]
+    assert count_members(database) == members_before
     assert published_events(database) == []
 
+    # Applying does what the preview said. The uploader confirms that one membership ends.
     assert upload.apply(ended=1).statuses == expected
     assert upload.state.status == "applied"
-    assert count_members(database) == before + 2
-    assert upload.stored() == [0, 7]
-    again = Upload(database, vault, *lines, line("6", role="ordf")).preview()
+    assert count_members(database) == members_before + 2
+    assert upload.stored() == Stored(pieces=0, rows=7)
+
+    # The accepted rows would change nothing a second time.
+    again = Upload(database, vault, *valid_lines, new_chair).preview()
     assert set(again.statuses) == {"unchanged"}
 
 
 def test_restarted_and_parallel_jobs_count_each_row_once(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, *(line(str(number)) for number in range(9)))
     upload.start_preview()
+
+    # One preview job is killed after a step, and two others take turns to finish.
     killed, first, second = (upload.jobs.read_steps() for _ in range(3))
     next(killed)
     killed.close()
@@ -99,6 +117,7 @@ def test_restarted_and_parallel_jobs_count_each_row_once(database: Database, vau
     list(zip_longest(first, second))
     assert [row.number for row in upload.rows] == list(range(2, 11))
 
+    # The applying job is restarted after a step, with an empty cache.
     upload.start_applying()
     upload.jobs.apply_step()
     assert upload.state.rows_done == 4
@@ -116,52 +135,56 @@ def test_row_is_compared_again_when_it_is_applied(database: Database, vault: Vau
 
 
 def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: Vault) -> None:
+    """A row is rejected if the register has changed so that the row would do something else."""
     database = any_database
-    member_id = seed_member(database, vault, member_number="71", name="Åsa Ek")
-    # With only namesakes of other tests' members, the import would ask whether the numbers differ.
-    lines = line("71", paid="2030-12-31"), line("72", left="2025-01-01"), line("73", "Ylva Ny")
-    upload = Upload(database, vault, *lines).preview()
+    renamed_id = seed_member(database, vault, member_number="71", name="Åsa Ek")
+    payment = line("71", name="Åsa Ek", paid="2030-12-31")
+    new_former_member = line("72", name="Nils Ny", left="2025-01-01")
+    new_member = line("73", name="Ylva Ny")
+    upload = Upload(database, vault, payment, new_former_member, new_member).preview()
     assert upload.statuses == ["changed", "created", "created"]
+
+    # Åsa changes her name after the preview, so her row would now also restore the old name.
     with database.transaction() as session:
-        update_member(
-            session,
-            locked(session, Member, member_id),
-            MemberPatch(name="Åsa Ek Öberg"),
-            vault,
-            "import",
-        )
-    other_id = seed_member(database, vault, member_number="72", name="Åsa Ek")
-    before = count_members(database)
+        member = locked(session, Member, renamed_id)
+        update_member(session, member, MemberPatch(name="Åsa Ek Öberg"), vault, "import")
+    # Nils is registered after the preview, so his row would now end a membership.
+    registered_id = seed_member(database, vault, member_number="72", name="Nils Ny")
+    members_before = count_members(database)
 
     assert upload.apply().statuses == ["rejected", "rejected", "created"]
 
-    assert [(row.member_id, row.problem) for row in upload.rows[:2]] == [
-        (member_id, applying.OUTDATED),
-        (other_id, applying.OUTDATED),
-    ]
+    payment_row, former_member_row, _ = upload.rows
+    assert payment_row.member_id == renamed_id
+    assert payment_row.problem == applying.OUTDATED
+    assert former_member_row.member_id == registered_id
+    assert former_member_row.problem == applying.OUTDATED
     with database.read_only() as session:
-        assert vault.decrypt(session.get_one(Member, member_id).personal)["name"] == "Åsa Ek Öberg"
-        assert session.get_one(Member, other_id).status == "member"
-    assert count_members(database) == before + 1
+        assert vault.decrypt(session.get_one(Member, renamed_id).personal)["name"] == "Åsa Ek Öberg"
+        assert session.get_one(Member, registered_id).status == "member"
+    assert count_members(database) == members_before + 1
 
 
 def test_second_row_for_a_member_is_rejected(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault, member_number="1")
-    content = f"id;Medlemsnr;Betald till\n;1;2030-01-01\n;8;\n{member_id};;2031-01-01".encode()
+    by_number = ";1;2030-01-01"
+    somebody_else = ";8;"
+    by_id = f"{member_id};;2031-01-01"
+    content = f"id;Medlemsnr;Betald till\n{by_number}\n{somebody_else}\n{by_id}".encode()
     last = Upload(database, vault, content=content).preview().rows[-1]
     assert last.problem == "Row 2 is the same member. Keep one of them."
 
 
 def test_ending_half_the_memberships_asks_first(database: Database, vault: Vault) -> None:
-    for number in "12":
+    for number in ("1", "2"):
         seed_member(database, vault, member_number=number, name="Åsa Ek")
     upload = Upload(database, vault, line("1", left="2025-01-01")).preview()
     assert upload.state.ends_many
-    for ended in (None, 2):
+    for wrong_count in (None, 2):
         with pytest.raises(Conflict, match="ends 1 of 2 memberships"):
-            upload.apply(ended)
+            upload.apply(ended=wrong_count)
     assert published_events(database) == []
-    assert upload.apply(1).statuses == ["ended"]
+    assert upload.apply(ended=1).statuses == ["ended"]
 
 
 @pytest.mark.parametrize("cause", ["role", "cancel"])
@@ -188,22 +211,27 @@ def test_stopped_import_lists_only_applied_rows(
         assert state.status == "failed"
         assert state.problem.kind == "rights_ended"
     assert upload.statuses == ["created"] * 4
-    assert count_members(database) == 5
-    assert upload.stored() == [0, 4]
+    assert count_members(database) == 5  # The four applied rows, and the uploader.
+    assert upload.stored() == Stored(pieces=0, rows=4)
 
 
-@pytest.mark.parametrize(("role", "key"), [("registrar", "role_rights:roles"), ("chair", "roles")])
+@pytest.mark.parametrize(
+    ("role", "role_finding"), [("registrar", "role_rights:roles"), ("chair", "roles")]
+)
 def test_import_has_the_uploaders_rights(
-    database: Database, vault: Vault, role: str, key: str
+    database: Database, vault: Vault, role: str, role_finding: str
 ) -> None:
     caller, _ = appoint(database, vault, role)
-    lines = line("1", role="Kassör"), line("2", unit="Lund"), line("3", unit="")
-    upload = Upload(database, vault, *lines, caller=caller)
-    assert (
-        upload.preview().statuses == upload.apply().statuses == ["created", "rejected", "created"]
-    )
-    assert list(upload.findings) == [key, "other_unit"]
-    assert count_members(database) == 3
+    with_role = line("1", role="Kassör")
+    in_another_branch = line("2", unit="Lund")
+    without_unit = line("3", unit="")
+    upload = Upload(database, vault, with_role, in_another_branch, without_unit, caller=caller)
+
+    assert upload.preview().statuses == ["created", "rejected", "created"]
+    assert upload.apply().statuses == ["created", "rejected", "created"]
+
+    assert list(upload.findings) == [role_finding, "other_unit"]
+    assert count_members(database) == 3  # The two created members, and the uploader.
     with database.read_only() as session:
         assert set(session.execute(select(Access.who, Access.who_roles))) == {
             (caller.subject, role)
@@ -284,9 +312,9 @@ def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -
 
 def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1")).preview()
-    assert upload.stored() == [1, 1]
+    assert upload.stored() == Stored(pieces=1, rows=1)
     assert upload.table.columns[1].examples == ["Åsa Ek"]
-    assert upload.apply().stored() == [0, 1]
+    assert upload.apply().stored() == Stored(pieces=0, rows=1)
     assert upload.table.columns[1].examples == []
 
 
@@ -297,10 +325,18 @@ def erase(database: Database, vault: Vault, member_id: UUID) -> None:
 
 
 def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, vault: Vault) -> None:
-    theirs = line("1"), line("1", name="Åsa Lind"), line("", unit="Atlantis"), line("7") + ";a;b"
-    others = line("2", name="Bo Berg", unit="Atlantis"), line("3")
-    upload = Upload(database, vault, *theirs, *others).preview()
+    erased_members_lines = [
+        line("1"),
+        line("1", name="Åsa Lind"),  # Her number, with another name.
+        line("", unit="Atlantis"),  # Her name, in a row that matches no member.
+        line("7") + ";a;b",  # Her name, in a row with too many cells.
+    ]
+    other_person = line("2", name="Bo Berg", unit="Atlantis")
+    namesake = line("3")
+    upload = Upload(database, vault, *erased_members_lines, other_person, namesake).preview()
+
     erase(database, vault, seed_member(database, vault, member_number="1", name="Åsa Ek"))
+
     assert [row.values.get("name") for row in upload.rows] == [None] * 4 + ["Bo Berg", "Åsa Ek"]
     assert "Åsa" not in str(upload.table)
     with upload.open() as (session, stored):
@@ -308,7 +344,7 @@ def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, va
             session, vault, OPERATOR, stored, Paging(), "Test", "en"
         )
     assert "Åsa".encode() not in rejects
-    assert upload.stored() == [0, 6]
+    assert upload.stored() == Stored(pieces=0, rows=6)
     with pytest.raises(Conflict, match="a member was erased"):
         upload.start_preview()
     assert upload.apply().statuses == ["rejected"] * 5 + ["created"]
@@ -317,14 +353,16 @@ def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, va
 def test_erasure_stops_unpreviewed_upload_but_not_other_units(
     database: Database, vault: Vault
 ) -> None:
-    above = Upload(database, vault, line("1"))
-    beside = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="0180")).preview()
+    party_wide = Upload(database, vault, line("1"))
+    in_stockholm = Upload(
+        database, vault, line("1"), caller=replace(OPERATOR, unit="0180")
+    ).preview()
     erase(database, vault, seed_member(database, vault, member_number="1", name="Åsa Ek"))
-    assert above.state.problem == schemas.ImportProblem(kind="erased", detail=FILE_ERASED)
-    assert above.stored() == [0, 0]
-    assert above.table.columns == []
-    assert beside.stored() == [1, 1]
-    assert beside.rows[0].values["name"] == "Åsa Ek"
+    assert party_wide.state.problem == schemas.ImportProblem(kind="erased", detail=FILE_ERASED)
+    assert party_wide.stored() == Stored(pieces=0, rows=0)
+    assert party_wide.table.columns == []
+    assert in_stockholm.stored() == Stored(pieces=1, rows=1)
+    assert in_stockholm.rows[0].values["name"] == "Åsa Ek"
 
 
 def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault: Vault) -> None:
@@ -341,10 +379,10 @@ def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault
 
 def test_import_is_deleted_after_seven_days(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1")).preview().preview()
-    assert upload.stored() == [1, 1]
+    assert upload.stored() == Stored(pieces=1, rows=1)
     with upload.open() as (_, stored):
         stored.expires_at -= timedelta(days=7)
-    assert upload.stored() == [0, 0]
+    assert upload.stored() == Stored(pieces=0, rows=0)
     with upload.open() as (_, stored):
         assert stored is None
 
@@ -470,7 +508,9 @@ def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) 
     assert "Sara" not in rows
 
 
-def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Vault) -> None:
+def test_erasure_by_a_branch_does_not_stop_a_party_wide_import(
+    database: Database, vault: Vault
+) -> None:
     upload = Upload(database, vault, line("1"), line("2", name="Bo Berg"))
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     with context.use_context(context.NOTHING.of("registrar", "1280")):
@@ -478,11 +518,14 @@ def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Va
 
     assert "Åsa" not in str(upload.table)
     assert [row.values.get("name") for row in upload.preview().rows] == [None, "Bo Berg"]
-    assert upload.stored() == [0, 2]
+    assert upload.stored() == Stored(pieces=0, rows=2)
     assert upload.apply().statuses == ["rejected", "created"]
 
 
-def test_erasing_an_invented_member_empties_no_row_above(database: Database, vault: Vault) -> None:
+def test_erasing_an_invented_member_empties_no_row_of_another_branch(
+    database: Database, vault: Vault
+) -> None:
+    """Malmö's registrar registers and erases a member with the number of a person in Lund."""
     upload = Upload(database, vault, line("1", unit="1281")).preview()
     with context.use_context(context.NOTHING.of("registrar", "1280")):
         erase(database, vault, create_member(database, vault, member_number="1").id)
@@ -494,11 +537,11 @@ def test_unreadable_file_is_kept_only_for_another_encoding(
     database: Database, vault: Vault
 ) -> None:
     damaged = Upload(database, vault, content=b"PK\x03\x04 cut short")
-    assert damaged.stored() == [0, 0]
+    assert damaged.stored() == Stored(pieces=0, rows=0)
     assert damaged.state.problem.kind == "damaged"
 
     upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;\xde\xf0\xfe")
-    assert upload.stored() == [1, 0]
+    assert upload.stored() == Stored(pieces=1, rows=0)
     assert upload.state.problem.kind == "encoding"
     with upload.open() as (_, stored):
         assert stored.expires_at <= clock.now() + timedelta(days=1)

@@ -1,4 +1,17 @@
-"""A merged duplicate's id and member number lead to the remaining record, but only for payments."""
+"""A merged duplicate's id and member number lead to the remaining record, but only for payments.
+
+When a duplicate is merged into another record, its id and member number are *retired*. The fee
+system may still use them, so a payment under either is recorded for the record that remains.
+
+Every test starts with one person, Ada Ek, who had three records and has been merged twice:
+
+    record    member number   branch   what happened
+    retired   07003           Lund     merged into `middle`
+    middle    07002           Malmö    then merged into `kept`
+    kept      07001           Malmö    remains, and is paid until the end of last year
+
+The treasurer and the registrar are officers in Malmö. The treasurer may import only fees.
+"""
 
 from datetime import date
 from uuid import UUID
@@ -23,30 +36,39 @@ from tests.membership.factories.uploads import OPERATOR
 
 pytestmark = pytest.mark.slow
 
-OLD = date(clock.today().year - 1, 12, 31)
-PAID = date(clock.today().year, 12, 31)
-TREASURER = Caller("treasurer", frozenset({"membership:fees", "membership:names"}), "1280", 0)
-REGISTRAR = Caller("registrar", OPERATOR.scopes, "1280", 0)
-PAYMENT = {"member_number": "07003", "paid_until": PAID}
+MALMO = "1280"
+LUND = "1281"
+END_OF_LAST_YEAR = date(clock.today().year - 1, 12, 31)
+END_OF_THIS_YEAR = date(clock.today().year, 12, 31)
+TREASURER = Caller(
+    "treasurer", frozenset({"membership:fees", "membership:names"}), MALMO, expires=0
+)
+REGISTRAR = Caller("registrar", OPERATOR.scopes, MALMO, expires=0)
+RETIRED_NUMBER_PAYMENT = {"member_number": "07003", "paid_until": END_OF_THIS_YEAR}
 
 
-class Chain(Changes):
-    """07003 of another branch is merged into 07002, and that record into 07001."""
+class MergedRecords(Changes):
+    """The ids of Ada's three records, with the operations that the tests perform on them."""
 
     def __init__(self, database: Database, vault: Vault) -> None:
         super().__init__(database, vault)
         self.kept = self.join(
-            member_number="07001", name="Ada Ek", email="ada@example.se", paid_until=OLD
+            member_number="07001",
+            name="Ada Ek",
+            email="ada@example.se",
+            paid_until=END_OF_LAST_YEAR,
         )
         self.middle = self.join(member_number="07002")
-        self.retired = self.join(member_number="07003", unit="1281")
+        self.retired = self.join(member_number="07003", unit=LUND)
         self.merge(self.retired, self.middle)
         self.merge(self.middle, self.kept)
 
     def read(self, member_id: UUID) -> Member:
         return stored_member(self.database, member_id)
 
-    def put(self, member_id: UUID, day: date, revision: str | None = None) -> payments.RecordedFee:
+    def set_fee(
+        self, member_id: UUID, day: date, revision: str | None = None
+    ) -> payments.RecordedFee:
         with self.database.transaction() as session:
             request = payments.FeeRequest(paid_until=day, revision=revision)
             return payments.set_fee(
@@ -61,122 +83,146 @@ class Chain(Changes):
 
 
 @pytest.fixture
-def chain(database: Database, vault: Vault) -> Chain:
-    return Chain(database, vault)
+def records(database: Database, vault: Vault) -> MergedRecords:
+    return MergedRecords(database, vault)
 
 
-def test_retired_number_is_found_only_in_the_remaining_records_unit(chain: Chain) -> None:
-    assert chain.search("07003", "1280") == [chain.kept]
-    assert chain.search("7003", "1280") == [chain.kept]
-    assert chain.search("07003", "1281") == []
+def test_retired_number_is_found_only_in_the_remaining_records_unit(records: MergedRecords) -> None:
+    assert records.search(number="07003", unit=MALMO) == [records.kept]
+    assert records.search(number="7003", unit=MALMO) == [records.kept]
+    assert records.search(number="07003", unit=LUND) == []
 
 
-def test_reissued_number_belongs_to_its_new_holder(chain: Chain) -> None:
-    holder = chain.join(member_number="07003")
+def test_reissued_number_belongs_to_its_new_holder(records: MergedRecords) -> None:
+    holder = records.join(member_number="07003")
 
-    preview_rows(chain, [PAYMENT], TREASURER).apply()
+    preview_rows(records, [RETIRED_NUMBER_PAYMENT], TREASURER).apply()
 
-    assert chain.search("07003", "1280") == [holder]
-    assert chain.read(holder).paid_until == PAID
-    assert chain.read(chain.kept).paid_until == OLD
-
-
-def test_fee_list_follows_a_retired_id(chain: Chain) -> None:
-    query = fee_lists.FeesQuery(unit="1280", member_id=chain.retired)
-    with chain.database.read_only() as session:
-        page = fee_lists.list_fees(session, load_tree(session), chain.vault, query)
-    assert [fee.id for fee in page.items] == [chain.kept]
+    assert records.search(number="07003", unit=MALMO) == [holder]
+    assert records.read(holder).paid_until == END_OF_THIS_YEAR
+    assert records.read(records.kept).paid_until == END_OF_LAST_YEAR
 
 
-def test_payment_under_a_retired_id_follows_the_merges_and_their_undoing(chain: Chain) -> None:
-    assert chain.put(chain.retired, PAID).id == chain.kept
-    assert chain.read(chain.kept).paid_until == PAID
-
-    chain.void_merge(chain.middle)
-    chain.void_merge(chain.retired)
-
-    assert chain.read(chain.kept).paid_until == OLD
-    assert chain.read(chain.middle).paid_until is None
-    assert chain.read(chain.retired).paid_until == PAID
+def test_fee_list_follows_a_retired_id(records: MergedRecords) -> None:
+    query = fee_lists.FeesQuery(unit=MALMO, member_id=records.retired)
+    with records.database.read_only() as session:
+        page = fee_lists.list_fees(session, load_tree(session), records.vault, query)
+    assert [fee.id for fee in page.items] == [records.kept]
 
 
-def test_correction_under_a_retired_id_is_refused(chain: Chain) -> None:
+def test_payment_under_a_retired_id_follows_the_merges_and_their_undoing(
+    records: MergedRecords,
+) -> None:
+    assert records.set_fee(records.retired, END_OF_THIS_YEAR).id == records.kept
+    assert records.read(records.kept).paid_until == END_OF_THIS_YEAR
+
+    records.void_merge(records.middle)
+    records.void_merge(records.retired)
+
+    assert records.read(records.kept).paid_until == END_OF_LAST_YEAR
+    assert records.read(records.middle).paid_until is None
+    assert records.read(records.retired).paid_until == END_OF_THIS_YEAR
+
+
+def test_correction_under_a_retired_id_is_refused(records: MergedRecords) -> None:
+    """A request with a revision is a correction, which may move the date back."""
+    revision = revision_of(records.read(records.kept))
+
     with pytest.raises(Conflict, match="has been merged"):
-        chain.put(chain.retired, LEFT, revision_of(chain.read(chain.kept)))
+        records.set_fee(records.retired, LEFT, revision=revision)
 
 
 @pytest.mark.parametrize("number", ["07003", "7003"])
 @pytest.mark.parametrize("caller", [TREASURER, REGISTRAR])
-def test_file_may_have_both_numbers(chain: Chain, caller: Caller, number: str) -> None:
-    rows = [{"member_number": "07001", "paid_until": OLD}, PAYMENT | {"member_number": number}]
+def test_file_may_have_both_numbers(records: MergedRecords, caller: Caller, number: str) -> None:
+    rows = [
+        {"member_number": "07001", "paid_until": END_OF_LAST_YEAR},
+        RETIRED_NUMBER_PAYMENT | {"member_number": number},
+    ]
 
-    upload = preview_rows(chain, rows, caller).apply()
+    upload = preview_rows(records, rows, caller).apply()
 
     assert upload.state.counts.changed == 1
     assert upload.state.counts.rejected == 0
-    assert chain.read(chain.kept).paid_until == PAID
+    assert records.read(records.kept).paid_until == END_OF_THIS_YEAR
 
 
 @pytest.mark.parametrize("numbers", [("07001", "7003"), ("07003", "07001")])
-def test_both_rows_may_have_the_same_details(chain: Chain, numbers: tuple[str, str]) -> None:
+def test_both_rows_may_have_the_same_details(
+    records: MergedRecords, numbers: tuple[str, str]
+) -> None:
     details = {"name": "Ada Ek", "email": "ada@example.se", "personal_number": "199001010017"}
-    first = {**details, "member_number": numbers[0], "paid_until": OLD}
-    second = {**details, "member_number": numbers[1], "paid_until": PAID}
-    unknown = {**details, "member_number": "9", "paid_until": PAID}
+    first = {**details, "member_number": numbers[0], "paid_until": END_OF_LAST_YEAR}
+    second = {**details, "member_number": numbers[1], "paid_until": END_OF_THIS_YEAR}
+    unknown = {**details, "member_number": "9", "paid_until": END_OF_THIS_YEAR}
 
-    upload = preview_rows(chain, [first, second, unknown], REGISTRAR).apply()
+    upload = preview_rows(records, [first, second, unknown], REGISTRAR).apply()
 
-    assert upload.statuses[1:] == ["changed", "rejected"]
-    assert chain.read(chain.kept).paid_until == PAID
+    _, second_row, unknown_row = upload.rows
+    assert second_row.status == "changed"
+    assert unknown_row.status == "rejected"
+    assert records.read(records.kept).paid_until == END_OF_THIS_YEAR
 
 
-def test_patch_of_a_retired_id_names_the_request_for_payments(chain: Chain) -> None:
+def test_patch_of_a_retired_id_names_the_request_for_payments(records: MergedRecords) -> None:
     with pytest.raises(Conflict, match=r"PUT /members/\{member_id\}/fee"):
-        chain.edit(chain.retired, paid_until=PAID)
+        records.edit(records.retired, paid_until=END_OF_THIS_YEAR)
 
 
 @pytest.mark.parametrize("caller", [TREASURER, REGISTRAR])
-def test_file_pays_for_nobody_outside_the_callers_units(chain: Chain, caller: Caller) -> None:
-    chain.transfer(chain.kept)
-
-    upload = preview_rows(chain, [PAYMENT | {"member_number": "07002"}], caller)
-
-    assert upload.state.counts.rejected == 1
-
-
-def test_retired_number_with_a_strangers_name_is_rejected(chain: Chain) -> None:
-    upload = preview_rows(chain, [PAYMENT | {"name": "Bo Alm"}], TREASURER)
-
-    assert upload.state.counts.rejected == 1
-
-
-@pytest.mark.parametrize("identified_by", [None, "1281"])
-def test_only_the_payment_reaches_the_remaining_record(
-    chain: Chain, identified_by: str | None
+def test_file_pays_for_nobody_outside_the_callers_units(
+    records: MergedRecords, caller: Caller
 ) -> None:
-    with chain.database.transaction() as session:
-        locked(session, Member, chain.retired).identified_by = identified_by
-    before = chain.read(chain.kept)
-    details = {
+    records.transfer(records.kept)  # From Malmö to Lund.
+
+    upload = preview_rows(records, [RETIRED_NUMBER_PAYMENT | {"member_number": "07002"}], caller)
+
+    assert upload.state.counts.rejected == 1
+
+
+def test_retired_number_with_a_strangers_name_is_rejected(records: MergedRecords) -> None:
+    upload = preview_rows(records, [RETIRED_NUMBER_PAYMENT | {"name": "Bo Alm"}], TREASURER)
+
+    assert upload.state.counts.rejected == 1
+
+
+@pytest.mark.parametrize("entering_unit", [None, LUND], ids=["head office", "officer in Lund"])
+def test_only_the_payment_reaches_the_remaining_record(
+    records: MergedRecords, entering_unit: str | None
+) -> None:
+    """An old register may list its duplicate as having left, which must not end Ada's membership.
+
+    `identified_by` is the unit whose officer entered a record's name and numbers, or None for head
+    office. An officer's entries are trusted only in that unit, but the payment counts either way.
+    """
+    with records.database.transaction() as session:
+        locked(session, Member, records.retired).identified_by = entering_unit
+    before = records.read(records.kept)
+    row = {
+        "member_number": "07003",  # The retired number.
         "name": "Ada Ek",
         "email": "ada@example.se",
+        "paid_until": END_OF_THIS_YEAR,
+        # These cells differ from the remaining record, and must be ignored.
         "city": "Lund",
         "joined_on": "2001-01-01",
+        "left_on": LEFT,
+        "reason": "own_request",
     }
-    departure = {"left_on": LEFT, "reason": "own_request"}
 
-    upload = preview_rows(chain, [{**PAYMENT, **details, **departure}], REGISTRAR).apply()
+    upload = preview_rows(records, [row], REGISTRAR).apply()
 
-    after = chain.read(chain.kept)
-    assert after.paid_until == PAID
+    after = records.read(records.kept)
+    assert after.paid_until == END_OF_THIS_YEAR
     assert after.status == "member"
-    assert after.personal == before.personal
-    assert "retired_number:paid_until" in upload.findings
+    assert after.personal == before.personal  # The encrypted name and contact details.
+    assert "retired_number:paid_until" in upload.findings  # The uploader is told.
 
 
 def test_member_under_a_retired_number_is_not_missing(any_database: Database, vault: Vault) -> None:
-    chain = Chain(any_database, vault)
+    records = MergedRecords(any_database, vault)
 
-    import_rows(chain, [PAYMENT], is_complete=True)
+    # A complete file claims to list every member, so anybody whom it omits is marked as missing.
+    import_rows(records, [RETIRED_NUMBER_PAYMENT], is_complete=True)
 
-    assert chain.read(chain.kept).missing_since is None
+    assert records.read(records.kept).missing_since is None

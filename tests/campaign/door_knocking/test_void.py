@@ -112,7 +112,8 @@ def test_door_whose_visits_are_all_voided_can_be_visited_again(
     assert is_resent_visit_new is False
     void_visit(database, earlier.id)
     assert round_totals(database, area_id) == [EMPTY_ROUND]
-    assert door_states(database, area_id) == {"a": DoorState(position=1, round=0, outcome=None)}
+    unvisited = DoorState(position=1, round=0, outcome=None)  # The first round is number 1.
+    assert door_states(database, area_id) == {"a": unvisited}
 
     # Visit the door again.
     next_visit = visit_request(area_id, door="a", outcome="conversation", hours=3)
@@ -170,15 +171,18 @@ def test_corrected_conversation_is_voided_together_with_its_visit(
     sent = visit_request(area_id, door="a", outcome="conversation")
     log_batch(database, sent)
 
+    # The visit counted as one conversation, which is corrected to two.
     with database.transaction() as session:
         mistake = session.scalars(select(Conversation)).one()
-        report = todays_report(held_on=mistake.held_on, campaign_id=campaign_id)
+        report = todays_report(count=2, held_on=mistake.held_on, campaign_id=campaign_id)
         correction = CorrectionRequest(**vars(report))
         correct_conversation(session, units.load_tree(session), mistake.id, correction)
 
-    assert round_totals(database, area_id) == [ROUND_WITH_ONE_CONVERSATION]
+    assert round_totals(database, area_id) == [
+        RoundTotal(round=1, doors=1, reached=1, conversations=2)
+    ]
     assert conversation_totals(database, campaign_id) == ConversationTotals(
-        in_campaign=1, in_events=1
+        in_campaign=2, in_events=2
     )
 
     void_visit(database, sent.id)

@@ -50,8 +50,9 @@ def make_area_with_doors(
     current: int = 1,
     campaign_id: UUID | None = None,
 ) -> UUID:
-    """Create an area with the given number of doors, and return the area's id.
+    """Create an area whose door count is `number`, and return the area's id.
 
+    Only the count is stored. The area's door list is empty until a test lists or visits a door.
     The `current` argument is the door-knocking round that the area is in.
     """
     request = AreaRequest(
@@ -97,7 +98,10 @@ def make_past_assignment(
 
 
 def make_assigned_area(database: Database, number: int = 5, **changes: Any) -> UUID:
-    """Create an area with doors, assign it at `START`, and return the area's id."""
+    """Create an area whose door count is `number`, assign it at `START`, and return its id.
+
+    `changes` overrides fields of the assignment, such as `mode` or `campaign_id`, not of the area.
+    """
     with database.transaction() as session:
         area_id = make_area_with_doors(session, number)
         make_past_assignment(session, area_id, **changes)
@@ -141,7 +145,10 @@ def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
 
 
 class DoorState(NamedTuple):
-    """A door's position in the door list, from 1, and the round and outcome of its latest visit."""
+    """A door's position in the door list, from 1, and the round and outcome of its latest visit.
+
+    A door with no visit, or only voided visits, has round 0 and no outcome.
+    """
 
     position: int | None
     round: int

@@ -7,7 +7,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
 from unittest.mock import Mock
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import orjson
 from sqlalchemy import func, select
@@ -71,6 +71,7 @@ class Upload:
         self.id = request.id
         with self.open() as (session, _):
             use_cases.create_import(session, vault, caller, request)
+        # Send the last part first, to test that a file's parts may arrive in any order.
         for offset in reversed(range(0, len(content), schemas.PART_BYTES)):
             encoded = b64encode(content[offset : offset + schemas.PART_BYTES]).decode()
             with self.open() as (session, upload):
@@ -158,7 +159,11 @@ class Upload:
             )
 
 
-def appoint(database: Database, vault: Vault, role: str) -> tuple[Caller, object]:
+def appoint(database: Database, vault: Vault, role: str) -> tuple[Caller, UUID]:
+    """Give a new member the role in Malmö. Returns that officer as a caller, and the role's id.
+
+    The caller has every scope, except that only a chair may appoint.
+    """
     member_id = seed_member(database, vault)
     request = RoleRequest(member_id=member_id, unit="1280", role=role, started_on=JOINED)
     with database.transaction() as session:

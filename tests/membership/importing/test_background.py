@@ -63,6 +63,9 @@ from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 
 pytestmark = pytest.mark.slow
 
+MALMO_REGISTRAR = context.NOTHING.of(caller="registrar", unit="1280")
+"""The context of a request from Malmö's registrar. `NOTHING` is the empty context."""
+
 
 @pytest.fixture(autouse=True)
 def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -221,6 +224,11 @@ def test_stopped_import_lists_only_applied_rows(
 def test_import_has_the_uploaders_rights(
     database: Database, vault: Vault, role: str, role_finding: str
 ) -> None:
+    """Neither of Malmö's officers may import a member in Lund, and only the chair may give a role.
+
+    A finding's key is its cause, and in a warning also the field. The registrar gets the warning
+    `role_rights` about the field `roles`. The chair is asked `roles`: whether to add the role.
+    """
     caller, _ = appoint(database, vault, role)
     with_role = line("1", role="Kassör")
     in_another_branch = line("2", unit="Lund")
@@ -256,6 +264,11 @@ def test_preview_shows_no_id_of_a_new_member(database: Database, vault: Vault) -
 def test_row_that_matches_a_member_is_logged(
     database: Database, vault: Vault, paid_until: str, status: str, logged: list[str]
 ) -> None:
+    """The member's access log shows what the uploader learnt or changed.
+
+    The preview reveals that the person is a member, which is logged as a check for duplicates,
+    "duplicate". Applying a change is logged as "patch". An earlier `paid_until` changes nothing.
+    """
     member = create_member(database, vault, member_number="7", paid_until=date(2030, 12, 31))
     content = f"member_number;paid_until\n7;{paid_until}".encode()
 
@@ -270,6 +283,7 @@ def test_row_that_matches_a_member_is_logged(
 def test_imported_memberships_and_roles_are_marked_for_mail(
     database: Database, vault: Vault
 ) -> None:
+    """The flags stop the welcome mail (`imported`), and the invitation to sign in (`uninvited`)."""
     Upload(database, vault, line("1", role="medlemsansvarig")).preview().apply()
     (_, join), (_, held_role) = published_events(database)
     assert join["imported"] is True
@@ -280,6 +294,10 @@ def test_imported_memberships_and_roles_are_marked_for_mail(
 def test_imported_role_is_new_only_with_a_recent_day(
     database: Database, vault: Vault, days: int | None, veteran: bool | None
 ) -> None:
+    """A role's holder is a `veteran` if it began over six months ago, or on an unknown day.
+
+    A veteran may already have been trained for the role. Otherwise the event omits the flag.
+    """
     since = clock.today() - timedelta(days=days) if days else ""
     content = f"{HEADER};Uppdrag sedan\n{line('1', role='kassör')};{since}".encode()
     Upload(database, vault, content=content).preview().apply()
@@ -296,7 +314,11 @@ def test_old_file_does_not_restore_an_ended_role(database: Database, vault: Vaul
     role_id = published_events(database)[-1][1]["role_id"]
     with database.transaction() as session:
         end_role(session, locked(session, HeldRole, UUID(role_id)), clock.today())
-    upload = Upload(database, vault, line("1", role="registrar")).preview({"more_roles": "add"})
+
+    # Even the answer that allows new roles for current and former officers does not restore it.
+    answers = {"more_roles": "add"}
+    upload = Upload(database, vault, line("1", role="registrar")).preview(answers)
+
     assert upload.statuses == ["unchanged"]
     assert list(upload.findings) == ["role_ended:roles"]
 
@@ -319,6 +341,7 @@ def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) ->
 
 
 def erase(database: Database, vault: Vault, member_id: UUID) -> None:
+    """End the membership and erase the member, with party-wide rights unless a caller is set."""
     leave(database, member_id, clock.today())
     with database.transaction() as session:
         erase_member(session, vault, session.get_one(Member, member_id), lambda _: True)
@@ -353,6 +376,10 @@ def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, va
 def test_erasure_stops_unpreviewed_upload_but_not_other_units(
     database: Database, vault: Vault
 ) -> None:
+    """A party-wide erasure deletes the files of the member's unit and of the units above it.
+
+    An upload that has no preview yet then fails. Åsa is in Malmö, so Stockholm keeps its file.
+    """
     party_wide = Upload(database, vault, line("1"))
     in_stockholm = Upload(
         database, vault, line("1"), caller=replace(OPERATOR, unit="0180")
@@ -378,7 +405,8 @@ def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault
 
 
 def test_import_is_deleted_after_seven_days(database: Database, vault: Vault) -> None:
-    upload = Upload(database, vault, line("1")).preview().preview()
+    upload = Upload(database, vault, line("1")).preview()
+    upload.preview()  # A second preview replaces the first, so only one row is kept.
     assert upload.stored() == Stored(pieces=1, rows=1)
     with upload.open() as (_, stored):
         stored.expires_at -= timedelta(days=7)
@@ -496,12 +524,18 @@ def test_protected_row_is_dropped_if_sorting_has_put_it_above_the_header(
 
 
 def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) -> None:
+    # Row 1 is a title, row 2 the header, row 3 the protected Sara, and row 4 Åsa.
     content = f"Lista;Malmö;;;;;;;\n{HEADER};Sekretess\n{line('1', 'Sara Dold')};X\n{line('2')};"
     upload = Upload(database, vault, content=content.encode())
 
+    # Choosing the title or Sara's own row as the header does not reveal her.
     for header_row in (1, 3):
         assert "Sara" not in str(upload.read(header_row=header_row).table)
+
+    # The screened copy holds decoded text, so it cannot be read in another encoding.
     assert upload.read(encoding="cp850").state.problem.kind == "encoding"
+
+    # With the right header, the rows keep their numbers, but Sara's details are not stored.
     assert [row.number for row in upload.read().preview().rows] == [3, 4]
     rows = read_stored_rows(database, vault)
     assert "Åsa" in rows
@@ -511,9 +545,13 @@ def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) 
 def test_erasure_by_a_branch_does_not_stop_a_party_wide_import(
     database: Database, vault: Vault
 ) -> None:
+    """An officer's erasure stops only uploads from the officer's own unit and the units below it.
+
+    Head office can therefore still preview its file, which is deleted after the preview.
+    """
     upload = Upload(database, vault, line("1"), line("2", name="Bo Berg"))
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
-    with context.use_context(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(MALMO_REGISTRAR):
         erase(database, vault, member_id)
 
     assert "Åsa" not in str(upload.table)
@@ -527,7 +565,7 @@ def test_erasing_an_invented_member_empties_no_row_of_another_branch(
 ) -> None:
     """Malmö's registrar registers and erases a member with the number of a person in Lund."""
     upload = Upload(database, vault, line("1", unit="1281")).preview()
-    with context.use_context(context.NOTHING.of("registrar", "1280")):
+    with context.use_context(MALMO_REGISTRAR):
         erase(database, vault, create_member(database, vault, member_number="1").id)
 
     assert upload.apply().statuses == ["created"]

@@ -1,7 +1,8 @@
-"""A merged duplicate's id and member number lead to the remaining record, but only for payments.
+"""Payments and searches follow a merged duplicate's id or number to the remaining record.
 
 When a duplicate is merged into another record, its id and member number are *retired*. The fee
 system may still use them, so a payment under either is recorded for the record that remains.
+An edit under the retired id is refused, and a file's other cells for the number are ignored.
 
 Every test starts with one person, Ada Ek, who had three records and has been merged twice:
 
@@ -13,7 +14,7 @@ Every test starts with one person, Ada Ek, who had three records and has been me
 The treasurer and the registrar are officers in Malmö. The treasurer may import only fees.
 """
 
-from datetime import date
+from datetime import date, timedelta
 from uuid import UUID
 
 import pytest
@@ -127,9 +128,10 @@ def test_payment_under_a_retired_id_follows_the_merges_and_their_undoing(
 def test_correction_under_a_retired_id_is_refused(records: MergedRecords) -> None:
     """A request with a revision is a correction, which may move the date back."""
     revision = revision_of(records.read(records.kept))
+    earlier_day = END_OF_LAST_YEAR - timedelta(days=1)
 
     with pytest.raises(Conflict, match="has been merged"):
-        records.set_fee(records.retired, LEFT, revision=revision)
+        records.set_fee(records.retired, earlier_day, revision=revision)
 
 
 @pytest.mark.parametrize("number", ["07003", "7003"])
@@ -151,6 +153,10 @@ def test_file_may_have_both_numbers(records: MergedRecords, caller: Caller, numb
 def test_both_rows_may_have_the_same_details(
     records: MergedRecords, numbers: tuple[str, str]
 ) -> None:
+    """A second row about the same person is accepted only if both numbers lead to one record.
+
+    Number 9 has never been Ada's, so that row is rejected as a repeat of the first.
+    """
     details = {"name": "Ada Ek", "email": "ada@example.se", "personal_number": "199001010017"}
     first = {**details, "member_number": numbers[0], "paid_until": END_OF_LAST_YEAR}
     second = {**details, "member_number": numbers[1], "paid_until": END_OF_THIS_YEAR}
@@ -164,7 +170,9 @@ def test_both_rows_may_have_the_same_details(
     assert records.read(records.kept).paid_until == END_OF_THIS_YEAR
 
 
-def test_patch_of_a_retired_id_names_the_request_for_payments(records: MergedRecords) -> None:
+def test_editing_a_retired_id_is_refused_with_a_hint_to_use_the_fee_route(
+    records: MergedRecords,
+) -> None:
     with pytest.raises(Conflict, match=r"PUT /members/\{member_id\}/fee"):
         records.edit(records.retired, paid_until=END_OF_THIS_YEAR)
 

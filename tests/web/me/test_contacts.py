@@ -7,7 +7,7 @@ from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
-from tests.web.controls import click
+from tests.web.controls import click, expect_toast
 
 BRANCH = unused_branch()
 ADDRESS = "styrelsen@example.org"
@@ -68,3 +68,28 @@ def test_member_reaches_mentor_officer_and_branch(page: Page, embedded: System) 
     page.goto(f"/mot-oss/{BRANCH}")
     expect(page.get_by_role("link", name=ADDRESS)).to_have_attribute("href", f"mailto:{ADDRESS}")
     check_accessibility(page)
+
+
+def test_switch_and_its_undo_keep_choices_that_the_page_has_not_seen(
+    page: Page, embedded: System
+) -> None:
+    member = sign_in(page, embedded, "member", unused_branch())
+    ok(member.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
+    page.goto("/me/details")
+    page.get_by_role("heading", name="Det här visar du").click()
+    phone = page.get_by_role("switch", name="Visa mitt telefonnummer")
+    expect(phone).to_be_checked()
+    wait_until_loaded(page)
+
+    ok(member.call("PUT", "membership", "/me/visibility", SHOWS_PHONE | {"shows_phone": False}))
+    page.get_by_role("switch", name="Visa min e-postadress").click()
+    expect(page.get_by_role("switch", name="Visa min e-postadress")).to_be_checked()
+    expect(phone).not_to_be_checked()
+    click(page, "Ångra")
+    expect_toast(page, "Ångrat")
+    expect(phone).not_to_be_checked()
+
+    ok(member.call("PUT", "membership", "/me/willingness", {"tasks": True, "offices": False}))
+    page.get_by_role("switch", name="Förtroendeuppdrag").click()
+    expect(page.get_by_role("switch", name="Förtroendeuppdrag")).to_be_checked()
+    expect(page.get_by_role("switch", name="Sysslor")).to_be_checked()

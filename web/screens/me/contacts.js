@@ -114,8 +114,14 @@ export function createClosestContactCard() {
 
 export function createVisibilityCard() {
   const visibility = loadVisibility();
-  /** @param {Membership["Visibility"]} body */
-  const save = (body) => put("/membership/me/visibility", { body });
+  /**
+   * The server takes all the choices at once. The others are read anew, since those on the screen may be out of date.
+   * @param {Partial<Membership["Visibility"]>} change
+   */
+  async function save(change) {
+    const latest = await get("/membership/me/visibility", {});
+    await put("/membership/me/visibility", { body: { ...latest, ...change } });
+  }
   /** @param {Membership["Visibility"]} stored */
   const renderSwitches = (stored) =>
     switches(
@@ -126,8 +132,8 @@ export function createVisibilityCard() {
         isOn: stored[name],
         onChange: () =>
           runMutation(async () => {
-            await save({ ...stored, [name]: !stored[name] });
-            return { successMessage: t("me.choice_saved"), undo: () => save(stored) };
+            await save({ [name]: !stored[name] });
+            return { successMessage: t("me.choice_saved"), undo: () => save({ [name]: stored[name] }) };
           }),
       })),
     );

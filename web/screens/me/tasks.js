@@ -95,8 +95,14 @@ export function createTasksCard() {
 
 export function createWillingnessCard() {
   const willingness = createResource(() => get("/membership/me/willingness", {}));
-  /** @param {Membership["OwnWillingness"]} body */
-  const save = (body) => put("/membership/me/willingness", { body });
+  /**
+   * The server takes all the choices at once. The others are read anew, since those on the screen may be out of date.
+   * @param {Partial<Membership["OwnWillingness"]>} change
+   */
+  async function save(change) {
+    const latest = await get("/membership/me/willingness", {});
+    await put("/membership/me/willingness", { body: { ...latest, ...change } });
+  }
   /** @param {Membership["OwnWillingness"]} stored */
   const renderSwitches = (stored) =>
     switches(
@@ -107,8 +113,8 @@ export function createWillingnessCard() {
         isOn: stored[name],
         onChange: () =>
           runMutation(async () => {
-            await save({ ...stored, [name]: !stored[name] });
-            return { successMessage: t("me.choice_saved"), undo: () => save(stored) };
+            await save({ [name]: !stored[name] });
+            return { successMessage: t("me.choice_saved"), undo: () => save({ [name]: stored[name] }) };
           }),
       })),
     );

@@ -100,6 +100,20 @@ def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedd
     expect_toast(page, "Ditt samtal räknas för")
     assert conversations_on_board(embedded, unit) == 1
 
+    # The previous report is undone between the two attempts.
+    page.route("**/campaign/me/conversations", lose_response)
+    press(page, "Jag har haft ett samtal")
+    press(dialog, "Räkna det")
+    expect(dialog.locator(".ds-error-summary")).to_be_visible()
+    page.unroute("**/campaign/me/conversations")
+    press(dialog, "Avbryt")
+    press(page, "Ångra")
+    expect_toast(page, "Ångrat")
+    press(page, "Jag har haft ett samtal")
+    press(dialog, "Räkna det")
+    expect_toast(page, "Ditt samtal räknas för")
+    assert conversations_on_board(embedded, unit) == 1
+
 
 def test_loyal_member_is_not_greeted_as_a_newcomer(page: Page, embedded: System) -> None:
     year = today().year

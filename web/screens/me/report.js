@@ -42,7 +42,7 @@ let unansweredId = null;
 
 /** @param {string} id */
 export function voidOwnReport(id) {
-  unansweredId = null;
+  if (id === unansweredId) unansweredId = null;
   return post("/campaign/me/conversations/{conversation_id}/void", { path: { conversation_id: id }, body: {} });
 }
 

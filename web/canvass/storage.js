@@ -82,9 +82,13 @@ export function updateState(name, update) {
 /** Deletes the database and the page's files. */
 export async function deleteStorage() {
   const connection = await database.catch(() => null);
-  if (connection) {
-    connection.close();
+  connection?.close();
+  try {
+    // A database that failed to open may still hold what an earlier visit stored.
     await deleteDB(NAME);
+  } catch (error) {
+    // Without a connection, the browser may have no database at all. Its volunteer must still be able to sign out.
+    if (connection) throw error;
   }
   // Only pages with TLS have caches.
   if (!globalThis.caches) return;

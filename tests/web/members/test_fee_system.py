@@ -12,7 +12,7 @@ from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.workbooks import cells
 from tests.web.conftest import check_accessibility, expect_on_board, sign_in
-from tests.web.controls import click, row_of
+from tests.web.controls import click, expect_toast, row_of, save
 from tests.web.menus import choose_more
 from tests.web.steps.members import open_list, upload
 
@@ -112,3 +112,16 @@ def test_focused_list_stays_the_same_when_counts_add_another(page: Page, embedde
     held[0].fulfill(json=held[0].fetch().json() | {"lapsed": 2})
     expect(menu.get_by_role("link", name="Förfallna")).to_be_visible()
     assert "Ingen betalning" in menu.locator(":focus").inner_text()
+
+
+def test_undoing_an_unchanged_exemption_keeps_it(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    path = f"/members/{Member(embedded, unit, name='Hedda Heder').member_id}/fee-exemption"
+    ok(embedded.call("PUT", "membership", path, {"is_fee_exempt": True}))
+    sign_in(page, embedded, "treasurer", unit)
+    page.goto("/fees?list=exempt")
+    click(page, "Ändra: Hedda Heder")
+    save(page, "är avgiftsbefriad")
+    click(page, "Ångra")
+    expect_toast(page, "Ångrat")
+    expect(row_of(page, "Avgiftsbefriad", "Hedda Heder")).to_be_visible()

@@ -50,13 +50,13 @@ async function savePayment(member, day) {
  * @param {Fee} member
  * @param {boolean} isExempt
  */
-async function saveExemption({ id, name }, isExempt) {
+async function saveExemption({ id, name, is_fee_exempt: wasExempt }, isExempt) {
   /** @param {boolean} is_fee_exempt */
   const set = (is_fee_exempt) =>
     put("/membership/members/{member_id}/fee-exemption", { path: { member_id: id }, body: { is_fee_exempt } });
   await set(isExempt);
   const successMessage = t(isExempt ? "fees.exempted" : "fees.exemption_ended", { name });
-  return { successMessage, undo: () => set(!isExempt), rowId: id };
+  return { successMessage, undo: () => set(wasExempt), rowId: id };
 }
 
 /** @param {Fee} member */

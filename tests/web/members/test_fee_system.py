@@ -1,5 +1,6 @@
 """The treasurer's month with the fee system, and the registrar who ends the missing."""
 
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -125,3 +126,14 @@ def test_undoing_an_unchanged_exemption_keeps_it(page: Page, embedded: System) -
     click(page, "Ångra")
     expect_toast(page, "Ångrat")
     expect(row_of(page, "Avgiftsbefriad", "Hedda Heder")).to_be_visible()
+
+
+def test_marking_as_paid_without_a_day_asks_for_one(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=61)))
+    sign_in(page, embedded, "treasurer", unit, paid_until=str(today()))
+    page.goto("/fees")
+    page.get_by_label("En ny betalning gäller till").clear()
+    click(page, "Markera betald: Sune Sen")
+    click(page.get_by_role("dialog"), "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Avgiften betald till")

@@ -76,7 +76,8 @@ export function openFeeForm(member, suggestedDay) {
     type: "date",
     value: suggestedDay,
     min,
-    isOptional: Boolean(before),
+    // Emptying the field removes the payment. A field that opens empty must not do that.
+    isOptional: Boolean(before && suggestedDay),
     errorMessage: t("person.paid_invalid"),
   };
   const wasExempt = member.is_fee_exempt;

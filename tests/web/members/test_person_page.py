@@ -5,7 +5,7 @@ from datetime import timedelta
 from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, signed_in
@@ -281,3 +281,17 @@ def test_officer_records_an_opt_out_given_by_telephone(page: Page, embedded: Sys
     submit(page, "Notera nej till kontakt", "Medlemmens nej är noterat.")
     expect(details(page)).to_contain_text(re.compile(r"Nej till mejl\s*Noterat \d"))
     expect(page.get_by_role("main")).to_contain_text("Ring inte")
+
+
+def test_correction_keeps_a_source_that_is_not_in_use(page: Page, embedded: System) -> None:
+    def drop_unions(route: Route) -> None:
+        response = route.fetch()
+        body = response.text().replace('"trade_unions":true', '"trade_unions":false')
+        route.fulfill(response=response, body=body)
+
+    address = f"/members/{add_member(embedded, BRANCH, 'Frans Facklig', source='union')}"
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.route(address, drop_unions)
+    page.goto(address)
+    choose_more_option(page, "Rätta")
+    expect(page.get_by_role("combobox", name="Kom in")).to_have_value("union")

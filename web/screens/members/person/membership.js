@@ -45,7 +45,9 @@ function reasonField(fields, value) {
 
 /** @type {(fields: Fields, value: Member["source"]) => unknown} */
 function sourceField(fields, value) {
-  const choices = SOURCES.filter(isInUse).map((source) => ({ value: source, label: t(`person.source.${source}`) }));
+  // A stored source is offered even if it is not in use, because saving would otherwise change it.
+  const sources = SOURCES.filter((source) => isInUse(source) || source === value);
+  const choices = sources.map((source) => ({ value: source, label: t(`person.source.${source}`) }));
   return fields.select("source", t("person.source"), choices, { value });
 }
 

@@ -127,3 +127,23 @@ def test_other_systems_export_gives_its_result(
     click(page.get_by_role("dialog"), "Läs in")
     expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
     export.check(embedded.running["membership"])
+
+
+def test_second_correction_of_the_reading_keeps_the_first(
+    page: Page, embedded: System, tmp_path: Path
+) -> None:
+    sign_in(page, embedded, "registrar", BRANCH)
+    file = tmp_path / "members.csv"
+    file.write_text("Namn;Telefon\nNamn;Medlemsnr\nDag Ek;17", "utf-8")
+    page.goto("/members/import")
+    upload(page, file)
+    click(page, "Byt rubrikrad eller teckenkodning")
+    encoding = page.get_by_role("combobox", name="Teckenkodning")
+    header_row = page.get_by_role("spinbutton", name="Rubrikrad")
+    encoding.select_option("cp850")
+    header_row.fill("2")
+    click(page, "Öppna filen igen")
+    expect(page.get_by_text("Rubrikerna står på rad 2")).to_be_visible()
+    click(page, "Byt rubrikrad eller teckenkodning")
+    expect(encoding).to_have_value("cp850")
+    expect(header_row).to_have_value("2")

@@ -19,6 +19,12 @@ import { renderTranslated } from "./sentences.js";
 const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp850"]);
 const MAX_HEADER_ROW = 1000;
 
+/**
+ * What the uploader last chose on this page. The server detects whatever a request leaves out, so the next form starts with it.
+ * @type {{header_row: number | null, encoding: string | null}}
+ */
+let lastLayout = { header_row: null, encoding: null };
+
 /** @param {Import} upload */
 export const fetchTable = (upload) => get("/membership/imports/{import_id}/table", importPathOption(upload));
 
@@ -33,6 +39,7 @@ export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
   const encodings = ENCODINGS.map((value) => ({ value, label: t(`import.encoding.${value}`) }));
   const detect = { value: "", label: t("import.detect") };
   const header = { type: "number", min: 1, max: MAX_HEADER_ROW, isOptional: true, hint: t("import.header_hint") };
+  const { header_row, encoding } = lastLayout;
   return {
     submitLabel: t("import.read_again"),
     /** @param {Fields} fields */
@@ -40,17 +47,21 @@ export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
       ${
         sheets.length
           ? fields.select("sheet", t("import.sheet"), [{ value: "", label: "–" }, ...names], { value: sheet })
-          : fields.select("encoding", t("import.encoding"), [detect, ...encodings], { isOptional: true })
+          : fields.select("encoding", t("import.encoding"), [detect, ...encodings], {
+              value: encoding,
+              isOptional: true,
+            })
       }
-      ${fields.input("header_row", t("import.header_row"), header)}`,
+      ${fields.input("header_row", t("import.header_row"), { ...header, value: header_row })}`,
     /** @param {Values} values */
     save: async (values) => {
       const body = {
         // A sheet's name can end with a space, so compare with the untrimmed value.
         sheet: sheets.find((name) => name === values.data.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
-        encoding: ENCODINGS.find((encoding) => encoding === values.text("encoding")) ?? null,
+        encoding: ENCODINGS.find((name) => name === values.text("encoding")) ?? null,
       };
+      lastLayout = body;
       showImport(await post("/membership/imports/{import_id}/read", { ...importPathOption(upload), body }));
     },
   };

@@ -8,8 +8,9 @@ from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import click
+from tests.web.controls import asked_about_input, click
 from tests.web.steps.connections import read_credentials
+from tests.web.steps.members import choose_search_result
 
 BRANCH = unused_branch()
 
@@ -39,6 +40,12 @@ def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: Syst
     expect(card).not_to_contain_text("Inte än")
     check_accessibility(page)
 
+    click(card, "Ändra: vart_avgiftssystem")
+    click(dialog, "Välj enhet")
+    choose_search_result(page, "laholm", "Laholm")
+    expect(dialog.locator("form")).to_contain_text("Laholm")
+    with asked_about_input(page, discard=True):
+        click(dialog, "Avbryt")
     click(card, "Ändra: vart_avgiftssystem")
     dialog.get_by_label("Exportera nya medlemmar").uncheck()
     click(dialog, "Spara")

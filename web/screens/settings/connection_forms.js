@@ -5,7 +5,7 @@
 import { patch, post, remove } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { openDialog } from "../../ui/dialog.js";
-import { openFormDialog } from "../../ui/form.js";
+import { markFormDirty, openFormDialog } from "../../ui/form.js";
 import { html, keyed } from "../../ui/html.js";
 import { button, itemList } from "../../ui/layout.js";
 import { confirmAndMutate } from "../../ui/mutation.js";
@@ -85,7 +85,10 @@ function scopeField(fields, checked) {
  */
 function renderUnitField(chosenUnit, party) {
   async function choose() {
-    Object.assign(chosenUnit, await pickUnit(t("connections.unit"), party));
+    const picked = await pickUnit(t("connections.unit"), party);
+    if (!picked) return;
+    Object.assign(chosenUnit, picked);
+    markFormDirty();
     rerender();
   }
   const trailing = button(t("connections.choose_unit"), choose);

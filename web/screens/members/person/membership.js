@@ -6,7 +6,7 @@ import { post } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
 import { earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
-import { openFormDialog } from "../../../ui/form.js";
+import { markFormDirty, openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { confirmAndMutate } from "../../../ui/mutation.js";
@@ -130,7 +130,10 @@ export function restoreMembership(member, leftOn) {
 export function openRejoinForm(member, session, leftOn) {
   let { unit } = member;
   const choose = async () => {
-    unit = (await pickHome(t("person.other_home"), session))?.code ?? unit;
+    const picked = await pickHome(t("person.other_home"), session);
+    if (!picked) return;
+    unit = picked.code;
+    markFormDirty();
     rerender();
   };
   return openFormDialog({

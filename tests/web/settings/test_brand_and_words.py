@@ -52,6 +52,22 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     expect(public.get_by_role("banner")).to_contain_text("Partiet i Malmö")
 
 
+def test_removed_logo_stays_removed_after_an_invalid_file(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings")
+    logo = page.get_by_label("Logotyp")
+    logo.set_input_files(LOGO)
+    click(page, "Spara")
+    expect_toast(page, "Inställningarna är sparade.")
+
+    click(page, "Ta bort logotypen")
+    logo.set_input_files({"name": "logo.png", "mimeType": "image/png", "buffer": b"<svg/>"})
+    expect(logo).to_have_attribute("aria-invalid", "true")
+    expect(page.locator(".preview img")).to_have_count(0)
+    click(page, "Ta bort logotypen")
+    expect(page.get_by_text("Filen går inte att använda")).to_have_count(0)
+
+
 @pytest.mark.parametrize(
     "colour", [(232, 17, 45), (255, 255, 0), (255, 255, 255), (0, 0, 0), (0, 0, 255)]
 )

@@ -59,11 +59,12 @@ class Editor {
   /** @param {Fields} fields */
   async #readLogo(fields) {
     const file = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("logo"))).files?.[0];
-    const logo = file ? await shrink(file) : this.stored.logo;
+    const logo = file ? await shrink(file) : null;
     const isValid = !file || logo !== null;
     if (isValid) fields.errors.delete("logo");
     else fields.setErrors({ logo: t("settings.logo_invalid") });
-    this.#change({ logo: logo ?? this.stored.logo });
+    const logoWithoutFile = this.#logoRemovals ? null : this.stored.logo;
+    this.#change({ logo: logo ?? logoWithoutFile });
     return isValid;
   }
 
@@ -72,6 +73,7 @@ class Editor {
     const removeLogo = () => {
       this.#logoRemovals += 1;
       markFormDirty();
+      fields.errors.delete("logo");
       this.#logoReading = Promise.resolve(true);
       this.#change({ logo: null });
     };
@@ -85,6 +87,7 @@ class Editor {
         this.#logoReading = this.#readLogo(fields);
       },
     });
+    const canRemove = this.draft.logo || fields.errors.has("logo");
     return html`
       ${fields.input("name", t("settings.name"), {
         value: this.stored.name,
@@ -101,7 +104,7 @@ class Editor {
         onChange: (colour) => this.#change({ colour }),
       })}
       ${keyed(this.#logoRemovals, logoField)}
-      ${this.draft.logo ? html`<div>${button(t("settings.remove_logo"), removeLogo, { variant: "tertiary", icon: "trash" })}</div>` : nothing}`;
+      ${canRemove ? html`<div>${button(t("settings.remove_logo"), removeLogo, { variant: "tertiary", icon: "trash" })}</div>` : nothing}`;
   }
 
   async #save() {

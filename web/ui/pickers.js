@@ -87,6 +87,24 @@ export function personQuery(text) {
 }
 
 /**
+ * Searches the register for members and former members. Returns null if the text is not complete enough.
+ * @param {string} text
+ * @param {{unit?: string, purpose: string}} options
+ */
+export async function searchRegister(text, { unit, purpose }) {
+  const query = personQuery(text);
+  if (!query) return null;
+  try {
+    const { items } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
+    return items;
+  } catch (error) {
+    // A telephone number is invalid until all of it has been typed.
+    if (hasErrorCode(error, "invalid")) return null;
+    throw error;
+  }
+}
+
+/**
  * Picks one of a unit's current members. The access log records each hit, with the purpose.
  * @param {string} title
  * @param {{unit: string, purpose: string, none?: string}} options
@@ -97,15 +115,8 @@ export const pickMember = (title, { unit, purpose, none }) =>
     none,
     label: t("picker.person"),
     search: async (text) => {
-      const query = personQuery(text);
-      if (!query) return null;
-      const body = { ...query, unit };
-      const found = await post("/membership/members/search", { body, purpose }).catch((error) => {
-        // A telephone number is invalid until all of it has been typed.
-        if (hasErrorCode(error, "invalid")) return null;
-        throw error;
-      });
-      return found?.items.filter((member) => !member.left_on) ?? [];
+      const hits = await searchRegister(text, { unit, purpose });
+      return hits?.filter((member) => !member.left_on) ?? null;
     },
     name: ({ contact }) => contact.name,
     description: ({ contact }) => contact.phone ?? contact.email,

@@ -295,3 +295,16 @@ def test_correction_keeps_a_source_that_is_not_in_use(page: Page, embedded: Syst
     page.goto(address)
     choose_more_option(page, "Rätta")
     expect(page.get_by_role("combobox", name="Kom in")).to_have_value("union")
+
+
+def test_picker_waits_for_the_rest_of_a_phone_number(page: Page, embedded: System) -> None:
+    member = add_member(embedded, BRANCH, "Petra Provlund")
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto(f"/members/{member}")
+    choose_more_option(page, "Slå ihop")
+    dialog = page.get_by_role("dialog")
+    status = dialog.locator("p[role=status]")
+    dialog.get_by_role("searchbox").fill("Ingen Alls")
+    expect(status).to_have_text("0 träffar")
+    dialog.get_by_role("searchbox").fill("070-174 06 5")
+    expect(status).to_be_empty()

@@ -17,7 +17,7 @@ import { erasePerson, exportPerson } from "../../../features/members/rights.js";
 import { formatDay } from "../../../texts/formats.js";
 import { confirm } from "../../../ui/dialog.js";
 import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
-import { openPicker, personQuery } from "../../../ui/pickers.js";
+import { openPicker, searchRegister } from "../../../ui/pickers.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
 import { compareAndMerge } from "../duplicates/compare.js";
@@ -74,11 +74,9 @@ async function pickDuplicateAndMerge(member) {
     title: t("person.merge"),
     label: t("picker.person"),
     search: async (text) => {
-      const criteria = personQuery(text);
-      if (!criteria) return null; // The text is too short or incomplete.
       const purpose = PERSON_PURPOSES.merge; // Members see this in the log of who has read their details.
-      const { items: hits } = await post("/membership/members/search", { body: criteria, purpose });
-      return hits.filter(({ id }) => id !== member.id);
+      const hits = await searchRegister(text, { purpose });
+      return hits?.filter(({ id }) => id !== member.id) ?? null;
     },
     name: ({ contact }) => contact.name,
     description: ({ contact, unit }) => [unitName(unit), contact.phone ?? contact.email].filter(Boolean).join(", "),

@@ -26,7 +26,7 @@ export function openPicker({ title, label, search, name, description, none }) {
   const find = async (/** @type {string} */ text) => {
     const found = await search(text).then(
       (hits) => ({ hits }),
-      (error) => ({ error }),
+      (error) => (isHalfTypedPhone(text, error) ? { hits: null } : { error }),
     );
     if (text === latest) result = found;
     rerender();
@@ -51,6 +51,16 @@ export function openPicker({ title, label, search, name, description, none }) {
       <p class="soft" role="status">${result.error ? describeError(result.error) : describeCount(result.hits, none)}</p>
       <ul class="hits">${hits}</ul>`;
   });
+}
+
+/**
+ * The server refuses a telephone number as invalid until all of it has been typed. That is no error to show.
+ * @param {string} text
+ * @param {unknown} error
+ */
+function isHalfTypedPhone(text, error) {
+  const isPhone = Boolean(personQuery(text)?.phone);
+  return isPhone && hasErrorCode(error, "invalid");
 }
 
 /**
@@ -94,14 +104,8 @@ export function personQuery(text) {
 export async function searchRegister(text, { unit, purpose }) {
   const query = personQuery(text);
   if (!query) return null;
-  try {
-    const { items } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
-    return items;
-  } catch (error) {
-    // A telephone number is invalid until all of it has been typed.
-    if (hasErrorCode(error, "invalid")) return null;
-    throw error;
-  }
+  const { items } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
+  return items;
 }
 
 /**

@@ -20,7 +20,7 @@ import { displayName, ROLE_PURPOSES } from "../../features/roles/cells.js";
 import { diffValues, openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { confirmAndMutate } from "../../ui/mutation.js";
-import { openPicker, personQuery } from "../../ui/pickers.js";
+import { openPicker, searchRegister } from "../../ui/pickers.js";
 import { startRoleAndNotify } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
@@ -138,9 +138,8 @@ async function fetchSuggestions({ unit, member_ids: suitableIds }) {
  * @returns {Promise<MemberOption[] | null>} Null if the text is too short, so that the picker asks for more.
  */
 async function searchMembers(unit, text) {
-  const query = personQuery(text);
-  if (!query) return null;
-  const { items: people } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
+  const people = await searchRegister(text, { unit, purpose });
+  if (!people) return null;
   const members = people.filter((person) => !person.left_on); // The search also finds those who have left the party.
   return members.map(({ id, contact }) => ({ id, name: contact.name, description: contact.phone ?? contact.email }));
 }

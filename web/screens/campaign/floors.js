@@ -27,16 +27,30 @@ export function describeFloors({ floors, doors, doors_by_floor }) {
 }
 
 /**
- * Returns an entrance, or null unless `text` has one number or a number for each floor.
+ * Returns an entrance with these doors, or null if it has no door, too many floors, or too many doors on a floor.
  * @param {string} label
- * @param {number} floors
- * @param {string} text
+ * @param {number[]} doorsByFloor The number of doors on each floor, from the lowest.
  * @returns {Entrance | null}
  */
-export function readEntrance(label, floors, text) {
-  if (!/^\d+([\s,+]+\d+)*$/.test(text) || !Number.isInteger(floors) || floors < 1 || floors > MAX_FLOORS) return null;
-  const counts = text.split(/\D+/).map(Number);
-  const most = Math.max(...counts);
-  if (![1, floors].includes(counts.length) || most < 1 || most > MAX_DOORS) return null;
-  return new Set(counts).size === 1 ? { label, floors, doors: most } : { label, floors, doors_by_floor: counts };
+export function buildEntrance(label, doorsByFloor) {
+  const floors = doorsByFloor.length;
+  const most = Math.max(...doorsByFloor);
+  if (floors > MAX_FLOORS || most < 1 || most > MAX_DOORS) return null;
+  const areFloorsAlike = doorsByFloor.every((doors) => doors === most);
+  return areFloorsAlike ? { label, floors, doors: most } : { label, floors, doors_by_floor: doorsByFloor };
+}
+
+/**
+ * Returns the entrance that an officer has typed, or null if it is invalid.
+ * @param {string} label
+ * @param {number} floors
+ * @param {string} doorsText One number for all floors, such as "2", or a number for each floor, such as "1 3 2".
+ * @returns {Entrance | null}
+ */
+export function readEntrance(label, floors, doorsText) {
+  if (!Number.isInteger(floors) || floors < 1 || floors > MAX_FLOORS) return null;
+  if (!/^\d+([\s,+]+\d+)*$/.test(doorsText)) return null;
+  const counts = doorsText.split(/\D+/).map(Number);
+  const doorsByFloor = counts.length === 1 ? Array(floors).fill(counts[0]) : counts;
+  return doorsByFloor.length === floors ? buildEntrance(label, doorsByFloor) : null;
 }

@@ -1,4 +1,7 @@
-/** A consultation's draft: the officer writes statements, includes waiting proposals, and opens it. */
+/**
+ * The draft of a consultation in which members agree or disagree with statements. The officer writes statements, or makes
+ * them from the proposals that wait in the unit's inbox, and then opens the consultation for answers.
+ */
 
 /** @import { Statement } from "../../features/consultations/statements.js" */
 import { get, patch, post, remove } from "../../api/client.js";
@@ -25,6 +28,7 @@ import { t } from "./texts/index.js";
 const MIN_STATEMENTS = 3;
 const MAX_STATEMENTS = 40;
 const MAX_STATEMENT_LENGTH = 300;
+const PROPOSALS_TO_OFFER = 20;
 
 /** @type {(fields: import("../../ui/fields.js").Fields, value?: string) => unknown} */
 const statementField = (fields, value) =>
@@ -168,12 +172,15 @@ function proposalRow(draft, { id, text, topic, unit_name }) {
  * @param {string | undefined} topic Limits the proposals to one topic.
  */
 export function createDraftPage(unit, topic) {
-  const proposals = createPagedResource((cursor) =>
-    get("/campaign/proposals", { query: { unit, view: "waiting", topic, limit: 20 + MAX_STATEMENTS, cursor } }),
+  // The view "waiting" is the unit's inbox. A proposal that is included in a draft stays there until the consultation opens,
+  // but with the status "included". Such proposals are hidden below, so a page has room for a full draft's worth of them.
+  const limit = PROPOSALS_TO_OFFER + MAX_STATEMENTS;
+  const inbox = createPagedResource((cursor) =>
+    get("/campaign/proposals", { query: { unit, view: "waiting", topic, limit, cursor } }),
   );
   /** @param {Draft} draft */
   const renderWaiting = (draft) =>
-    renderResource(proposals, ({ items, loadMore }) => {
+    renderResource(inbox, ({ items, loadMore }) => {
       const includable = items.filter(({ status }) => status === "waiting");
       return includable.length || loadMore
         ? html`${itemList(includable.map((proposal) => proposalRow(draft, proposal)))}${loadMore ? button(t("table.more"), loadMore) : nothing}`

@@ -1,4 +1,15 @@
-/** One wave of the member panel: draw its sample, follow the answers, and read the result. */
+/**
+ * One wave of the member panel, which is one run of the party's anonymous survey. The officer draws a sample of members to
+ * invite, follows how many have answered, and reads the result.
+ *
+ * A wave gets its result in three steps:
+ *
+ * 1. It stops taking answers, because its last day (`closes_on`) has passed or an officer closes it. Its status is now "closed".
+ * 2. The membership service sets `closed_on`, and publishes the answers. That happens at once if an officer closes the
+ *    wave, and otherwise when a job next runs.
+ * 3. The metrics service counts the answers as they arrive. A question's result is its `share` of positive answers, which
+ *    is null if the unit has too few answers to keep them anonymous.
+ */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Wave } from "./panel.js" */
@@ -52,14 +63,16 @@ async function fetchResults(id, unit) {
 /** @typedef {Awaited<ReturnType<typeof fetchResults>>} Results */
 
 /**
- * Whether metrics has the results of a closed wave. It gets the answers one by one, and hides a share until it has enough
- * of them. The party always gets enough in the end, but a district may not.
- * @type {(results: Results, unit: Unit) => boolean}
+ * Whether the metrics service has counted enough of a closed wave's answers for the result to be shown.
+ * @param {Results} results
+ * @param {Unit} unit
  */
 function isCounted(results, unit) {
   // Only members who took part are asked whether it was rewarding, so that result may never come.
   const awaited = results.filter(({ question }) => question !== "rewarding");
-  return awaited.every(({ result }) => result && (result.share !== null || unit.kind !== "party"));
+  if (awaited.some(({ result }) => !result)) return false;
+  // A district may have too few answers for good, whereas the party lacks a share only until more have been counted.
+  return unit.kind !== "party" || awaited.every(({ result }) => result?.share !== null);
 }
 
 /** @param {Wave} wave */
@@ -158,7 +171,7 @@ export default function waveScreen({ path: { id = "" }, unit: chosen, session })
   const unit = chosen.kind === "district" ? chosen : session.unit;
   const wave = createResource(() => get("/membership/panel/waves/{wave_id}", { path: { wave_id: id } }));
   const results = createResource(() => fetchResults(id, unit));
-  // Follow the turnout while the wave is open, and then wait for its results.
+  // Follow the turnout until the answers are published, and then wait for them to be counted.
   poll(async () => {
     if (!wave.value) return;
     if (!wave.value.closed_on) await wave.refetch();

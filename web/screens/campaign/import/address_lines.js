@@ -1,6 +1,8 @@
 /**
- * Groups a file's addresses into entrances, and writes them as the lines of an address list. Each entrance needs a
- * label of its own, so a label has as much of the address as it takes to tell it from the others:
+ * Groups a file's addresses into entrances, and writes them as the lines of an address list. An entrance is a house or a
+ * stairwell. The list is shown in a text area, where the officer can correct it, and `address_list.js` then reads it.
+ *
+ * Each entrance needs a label of its own, so a label has as much of the address as it takes to tell it from the others:
  *
  *     Storgatan 2; 3; 2          three floors with two doors each
  *     Storgatan 4 lgh 1101       one flat, by its official number ("lgh" is Swedish for flat)
@@ -23,7 +25,10 @@ const MAX_METRES_APART = 300;
 const METRES_PER_DEGREE = 111_000;
 /** One floor with one door. */
 export const SINGLE_DOOR = "1; 1";
-/** The parts of an address besides its street and number, in the order in which a label has them. */
+/**
+ * The parts of an address besides its street and number, in the order in which a label has them. `other` is whatever
+ * else the file has that tells homes apart, such as a municipality, a building's name or a staircase.
+ */
 const LOCALITY_PARTS = /** @type {const} */ (["town", "village", "other", "postcode"]);
 
 /**
@@ -103,33 +108,48 @@ export function writeLines(groups, isGeoJson) {
   const towns = new Set(entrances.map(({ locality }) => normaliseLocality(locality.town)).filter(Boolean));
   const ordered = isGeoJson ? orderByStreet(entrances) : entrances;
   return ordered.flatMap((entrance) => {
-    const sameNumber = entrances.filter((other) => other.key === entrance.key);
-    const label = labelOf(entrance, sameNumber, towns.size > 1);
+    const namesakes = entrances.filter((other) => other.key === entrance.key);
+    const label = labelOf(entrance, namesakes, towns.size > 1);
     return linesOf(label, entrance.rows, isGeoJson);
   });
 }
 
 /**
+ * Returns the street and number, followed by those parts of the locality that tell the entrance from its namesakes.
+ * For example, two "Ågatan 4" in one town that differ only in their staircase become "Ågatan 4, A" and "Ågatan 4, B".
  * @param {Entrance} entrance
- * @param {Entrance[]} sameNumber The entrances with its street and number, including itself.
- * @param {boolean} hasSeveralTowns Whether the whole file has.
+ * @param {Entrance[]} namesakes All the entrances with its street and number, including itself.
+ * @param {boolean} fileHasSeveralTowns If so, every label has its town.
  */
-function labelOf(entrance, sameNumber, hasSeveralTowns) {
-  const sameTown = sameNumber.filter((other) => hasSame(other, entrance, "town"));
+function labelOf(entrance, namesakes, fileHasSeveralTowns) {
+  // The town tells it from the namesakes elsewhere, so the other parts only have to tell it from those in its town.
+  const namesakesInTown = namesakes.filter((other) => hasSame(other, entrance, "town"));
+  const hasNamesakeElsewhere = namesakesInTown.length < namesakes.length;
   const neededParts = LOCALITY_PARTS.filter((part) => {
-    if (part === "town") return hasSeveralTowns || sameTown.length < sameNumber.length;
-    return sameTown.some((other) => !hasSame(other, entrance, part));
+    if (part === "town") return fileHasSeveralTowns || hasNamesakeElsewhere;
+    return namesakesInTown.some((other) => !hasSame(other, entrance, part));
   });
-  const words = neededParts.map((part) => entrance.locality[part]).filter(Boolean);
-  const label = [`${entrance.street} ${entrance.number}`.trim(), ...words].join(", ");
-  // Of entrances whose whole address is the same, the second gets "(II)" and the third "(III)".
-  const identical = sameTown.filter((other) => LOCALITY_PARTS.every((part) => hasSame(other, entrance, part)));
-  const ordinal = identical.indexOf(entrance) + 1;
-  return ordinal > 1 ? `${label} (${"I".repeat(ordinal)})` : label;
+  const streetAndNumber = `${entrance.street} ${entrance.number}`.trim();
+  const localityWords = neededParts.map((part) => entrance.locality[part]).filter(Boolean);
+  return [streetAndNumber, ...localityWords].join(", ") + ordinalSuffixOf(entrance, namesakes);
 }
 
 /**
- * Returns the distinct lines of one entrance. Rows that disagree about its doors each get one, which the form refuses.
+ * Entrances that are far apart can have the same address in every part. The second then gets " (II)", and the third " (III)".
+ * @param {Entrance} entrance
+ * @param {Entrance[]} namesakes
+ */
+function ordinalSuffixOf(entrance, namesakes) {
+  const withSameLocality = namesakes.filter((other) => LOCALITY_PARTS.every((part) => hasSame(other, entrance, part)));
+  const ordinal = withSameLocality.indexOf(entrance) + 1;
+  return ordinal > 1 ? ` (${"I".repeat(ordinal)})` : "";
+}
+
+/**
+ * Returns the distinct lines of one entrance.
+ *
+ * If two rows disagree about its doors, we cannot know which is right, so both lines are written: "Ågatan 4; 3; 2" and
+ * "Ågatan 4; 2; 2". When the officer saves, `readAddresses` refuses the repeated label, and asks them to remove one line.
  * @param {string} label
  * @param {Address[]} rows
  * @param {boolean} isGeoJson

@@ -1,7 +1,10 @@
-/** Reads the text of an address list into entrances. `parseLine` shows the forms that a line can have. */
+/**
+ * Reads the text of an address list into entrances. An entrance is a house or a stairwell, with a label such as
+ * "Storgatan 4B", and the doors on each of its floors. `parseLine` shows the forms that a line can have.
+ */
 
 import { ValidationError } from "../../../ui/errors.js";
-import { MAX_DOORS, readEntrance } from "../floors.js";
+import { buildEntrance, MAX_DOORS, readEntrance } from "../floors.js";
 import { t } from "../texts/index.js";
 /** @import { Entrance } from "../floors.js" */
 import { WITH_FLAT_COUNT } from "./address_words.js";
@@ -23,8 +26,13 @@ const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** Matches "Storgatan 4 lgh 1101". The first two digits are the floor: 10 is the ground floor, and 11 the next. */
 export const WITH_FLAT_NUMBER = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
 const GROUND_FLOOR = 10;
-/** Matches "Storgatan 4" and "Storgatan 4B", but not "Storgatan 2-10", "Storgatan 4 A-C" or "Storgatan". */
-const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
+/** Matches "Storgatan 4" and "Storgatan 4B", but not "Storgatan 2-10" or "Storgatan". */
+const WITH_ONE_NUMBER = /^\D*\d+\D*$/;
+/** Matches "4 A-C" and "4A, B". The last letter must stand alone, so "4, Lund" does not match. */
+const WITH_SEVERAL_LETTERS = /\d ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L})/u;
+
+/** @param {string} label */
+const looksLikeOneDoor = (label) => WITH_ONE_NUMBER.test(label) && !WITH_SEVERAL_LETTERS.test(label);
 
 /**
  * @param {"bad_line" | "twice"} problem
@@ -54,8 +62,8 @@ function entranceOfFlats(label, flats) {
   const levels = [...new Set(flats)].map((flat) => Number(flat.slice(0, 2)));
   const lowest = Math.min(GROUND_FLOOR, ...levels);
   const length = Math.max(...levels) - lowest + 1;
-  const counts = Array.from({ length }, (_, index) => levels.filter((level) => level === lowest + index).length);
-  return readEntrance(label, length, counts.join(" "));
+  const doorsByFloor = Array.from({ length }, (_, index) => levels.filter((level) => level === lowest + index).length);
+  return buildEntrance(label, doorsByFloor);
 }
 
 /**
@@ -65,8 +73,8 @@ function entranceOfFlats(label, flats) {
  */
 function entranceOfDoors(label, doors) {
   const length = Math.ceil(doors / MAX_DOORS);
-  const counts = Array.from({ length }, (_, floor) => Math.min(MAX_DOORS, doors - floor * MAX_DOORS));
-  return readEntrance(label, length, counts.join(" "));
+  const doorsByFloor = Array.from({ length }, (_, floor) => Math.min(MAX_DOORS, doors - floor * MAX_DOORS));
+  return buildEntrance(label, doorsByFloor);
 }
 
 /**
@@ -74,6 +82,7 @@ function entranceOfDoors(label, doors) {
  *
  *     Storgatan 1                `label` alone, which means one door
  *     Storgatan 2; 3; 2          `floors`, and `doors` on each
+ *     Storgatan 2; 3; 1 3 2      the same, but `doors` has a number for each floor
  *     Storgatan 3; ?             `floors` is UNKNOWN
  *     Storgatan 4, 12 lgh        `total` doors ("lgh" is Swedish for flat)
  *     Storgatan 5 lgh 1101       one `flat`
@@ -126,7 +135,7 @@ export function readAddresses(list) {
     const entrance = entranceOf(parsed, flats);
     if (!entrance) throw refusal("bad_line", index + 1, text);
     const statesDoors = flat || total || floors || doors;
-    const isDoubtful = !statesDoors && !ONE_DOOR.test(label);
+    const isDoubtful = !statesDoors && !looksLikeOneDoor(label);
     listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, isDoubtful, flats });
   }
   if (!listed.size) throw new ValidationError({ list: t("addresses.none") });

@@ -7,6 +7,10 @@
  *     Storgatan  4 B                     becomes  Storgatan 4B
  *     Storgatan  6       ?               becomes  Storgatan 6; ?     (`UNKNOWN`: nobody has counted the doors)
  *
+ * An entrance is a house or a stairwell. Several rows can describe the same entrance, usually one for each of its flats.
+ * Each flat then gets a line, and a row that only repeats another gets none. So three rows for Storgatan 8, with the
+ * flats 1101, 1102 and 1102 again, are one entrance, two lines and one duplicate.
+ *
  * The table of a GeoJSON file also has `features`, with one building or point on the map for each row.
  */
 
@@ -55,19 +59,31 @@ export function listAddresses(table, borders) {
   const inside = isGeoJson && borders.length ? all.filter(createBorderTest(borders)) : all;
   const usable = inside.filter(({ street }) => street);
   if (!usable.length) throw new ValidationError({ file: t("addresses.none_inside", { count: all.length }) });
-  const entrances = groupEntrances(usable);
-  if (entrances.length > MAX_LINES)
-    throw new ValidationError({ file: t("addresses.too_many", { count: entrances.length }) });
-  const lines = writeLines(entrances, isGeoJson);
-  const separatesDuplicates = (/** @type {number} */ column) =>
-    entrances.some((rows) => duplicatesDiffer(rows, column));
-  const differing = table.columns.filter(({ field }, column) => !field && separatesDuplicates(column));
+  const rowsByEntrance = groupEntrances(usable);
+  // Each entrance needs at least one line. If it is the flats that make the list too long, `readAddresses` says so later.
+  const entranceCount = rowsByEntrance.length;
+  if (entranceCount > MAX_LINES) throw new ValidationError({ file: t("addresses.too_many", { count: entranceCount }) });
+  const lines = writeLines(rowsByEntrance, isGeoJson);
   return {
     list: lines.join("\n"),
     streetless: inside.length - usable.length,
     duplicates: usable.length - lines.length,
-    differing: differing.map(({ name }) => name),
+    differing: findDifferingColumns(table, rowsByEntrance),
   };
+}
+
+/**
+ * Returns the names of the unused columns in which duplicates differ. For example, a column "Wing" with "North" and
+ * "South" for the same flat suggests that the rows are two homes, and that the officer should have that column read.
+ * @param {Table} table
+ * @param {Address[][]} rowsByEntrance
+ */
+function findDifferingColumns({ columns }, rowsByEntrance) {
+  const differing = columns.filter(({ field }, index) => {
+    const isUnused = !field;
+    return isUnused && rowsByEntrance.some((rows) => duplicatesDiffer(rows, index));
+  });
+  return differing.map(({ name }) => name);
 }
 
 /** @type {(table: Table) => Address[]} */
@@ -89,13 +105,13 @@ function readRows(table) {
 
 /**
  * Returns whether two of an entrance's rows are for the same flat, but have different values in a column.
- * @param {Address[]} entrance
+ * @param {Address[]} entranceRows
  * @param {number} column
  */
-function duplicatesDiffer(entrance, column) {
+function duplicatesDiffer(entranceRows, column) {
   /** @type {Map<string, string>} */
   const valueByFlat = new Map();
-  for (const { flat, row } of entrance) {
+  for (const { flat, row } of entranceRows) {
     const value = row[column];
     if (!value) continue;
     if (valueByFlat.has(flat) && valueByFlat.get(flat) !== value) return true;

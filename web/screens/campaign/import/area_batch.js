@@ -1,6 +1,9 @@
 /**
  * Stores the areas of an address list, either all or none. Each area needs a request of its own, so after a failure the
  * batch deletes the areas that it has created.
+ *
+ * An area is a set of doors for one volunteer. Its `mode` says how the volunteer reports: "visits" is the outcome at each
+ * door, and "tally" only the day's totals. Visits need a list of the doors, so an area with unknown doors has a tally.
  */
 
 /** @import { Area } from "../status.js" */
@@ -15,7 +18,10 @@ import { hasUnknownDoors, planAreas } from "./area_plan.js";
 
 /**
  * What the officer has chosen for all the areas.
- * @typedef {{name: string, size: Size, isByDoor: boolean}} Choices
+ * @typedef {object} Choices
+ * @property {string} name
+ * @property {Size} size
+ * @property {boolean} isByDoor Whether the areas get the mode "visits" where that is possible.
  */
 /** @typedef {Pick<Area, "name" | "mode" | "entrances">} AreaBody */
 

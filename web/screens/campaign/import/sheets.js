@@ -104,21 +104,27 @@ async function readWorkbook(file) {
 }
 
 /**
- * Returns the character that separates the cells: a tab or a semicolon, or else a comma.
+ * Returns the character that separates the cells. A tab or a semicolon usually does, but a comma is also common in text:
+ *
+ *     first line          later lines            separator
+ *     Street,No,Comment   High Road,4,ring; go   comma, because the first line is a header and commas are in the majority
+ *     Addresses, Lund     High Road;4            semicolon, because the only comma is in a title
+ *     High Road 4,3,2     High Road 6,2,2        comma, because no space follows it
+ *     High Road 4, 6, 8   High Road 10           semicolon, which does not occur, so each line stays one cell
  * @param {string} text
  */
 function guessSeparator(text) {
-  const start = text.slice(0, 2000).replace(/"[^"]*"/g, "");
-  // Below a header such as "Street,Number,Comment", a stray semicolon or tab is part of a cell. A title such as
-  // "Addresses, Lund" looks like such a header, so the commas must also be in the majority.
-  const [firstLine] = start.trim().split("\n");
-  const hasCommaHeader = /^\D*,/.test(firstLine) && !/[\t;]/.test(firstLine);
-  const hasMostlyCommas = start.split(",").length > start.split(/[\t;]/).length;
-  if (hasCommaHeader && hasMostlyCommas) return ",";
-  // Commas separate cells if the first line has one without a space after it, or before any digit, as in "Street, Number".
-  // So "Main Street 4, 6, 8" in a plain list stays one cell.
-  const hasCommas = /^[^\n]*,(?! )|^[^\n\d]*,/.test(start.trim());
-  return ["\t", ";"].find((candidate) => start.includes(candidate)) ?? (hasCommas ? "," : ";");
+  const sample = text.slice(0, 2000).replace(/"[^"]*"/g, ""); // A quoted cell can contain any character.
+  const [firstLine] = sample.trim().split("\n");
+  const mayBeCommaHeader = /^\D*,/.test(firstLine); // It has a comma before any digit.
+  const tabOrSemicolon = ["\t", ";"].find((candidate) => sample.includes(candidate));
+  if (!tabOrSemicolon) {
+    const hasCommaWithoutSpace = /,(?! )/.test(firstLine);
+    return mayBeCommaHeader || hasCommaWithoutSpace ? "," : ";";
+  }
+  const hasCommaHeader = mayBeCommaHeader && !/[\t;]/.test(firstLine);
+  const hasMostlyCommas = sample.split(",").length > sample.split(/[\t;]/).length;
+  return hasCommaHeader && hasMostlyCommas ? "," : tabOrSemicolon;
 }
 
 /**

@@ -1,4 +1,13 @@
-/** `/doors/day`: one day at the doors, with its totals, its phones and its topics. */
+/**
+ * `/doors/day`: one day at the doors, with its totals, its phones and its topics.
+ *
+ * Volunteers have no accounts, so the table has a row for each phone. The API calls such a row a reporter, and identifies
+ * the phone by `logged_by`. Reports that came from no phone share one row, whose `logged_by` is null.
+ *
+ * The page shows the day on which the doors were knocked, but reports are voided by the day on which they arrived. The two
+ * can differ: a phone that lost coverage on Monday may send the rest of Monday's doors on Tuesday. Its `reported_on` then
+ * lists both days.
+ */
 
 /** @import { Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
@@ -18,7 +27,8 @@ import { t } from "../texts/index.js";
 /** @typedef {Campaign["DoorResultsResponse"]} Results */
 /** @typedef {Campaign["ReporterResult"]} Reporter */
 
-const RETENTION_DAYS = 30;
+/** The server deletes each door's outcome this long after its area's round has ended, so an older day may lack doors. */
+const DOOR_RETENTION_DAYS = 30;
 
 /** @type {Screen} */
 export default function doorResults({ unit, query }) {
@@ -56,7 +66,7 @@ const renderTotals = (results) => html`
     [t("results.declined"), results.declined],
     [t("results.return_later"), results.return_later],
   ])}
-  ${results.on < addDays(today(), -RETENTION_DAYS) ? html`<p class="soft">${t("results.old")}</p>` : nothing}`;
+  ${results.on < addDays(today(), -DOOR_RETENTION_DAYS) ? html`<p class="soft">${t("results.old")}</p>` : nothing}`;
 
 /** @param {Results} results */
 function renderTopicsCard({ on, topics }) {
@@ -65,19 +75,20 @@ function renderTopicsCard({ on, topics }) {
 }
 
 /**
+ * Asks first, and then voids everything that a phone sent on these days, so that it no longer counts.
  * @param {string} unit
  * @param {string} logged_by
- * @param {string[]} days
+ * @param {string[]} arrivalDays
  */
-function voidReports(unit, logged_by, days) {
+function voidReports(unit, logged_by, arrivalDays) {
   const question = {
     title: t("results.void_title", { name: phoneName(logged_by) }),
-    message: t("results.void_about", { days: days.map(formatDay).join(", ") }),
+    message: t("results.void_about", { days: arrivalDays.map(formatDay).join(", ") }),
     confirmLabel: t("results.void"),
   };
   return confirmAndMutate(question, async () => {
-    for (const reported_on of days) {
-      await post("/campaign/conversations/void", { body: { unit, logged_by, reported_on, reason: "withdrawn" } });
+    for (const day of arrivalDays) {
+      await post("/campaign/conversations/void", { body: { unit, logged_by, reported_on: day, reason: "withdrawn" } });
     }
     return { successMessage: t("results.voided") };
   });
@@ -97,9 +108,9 @@ function renderNameCell({ logged_by, areas }) {
  */
 function reporterTable(unit) {
   /** @param {Reporter} reporter */
-  const renderVoidButton = ({ logged_by, reported_on }) =>
+  const renderVoidButton = ({ logged_by, reported_on: arrivalDays }) =>
     logged_by &&
-    button(t("results.void"), () => voidReports(unit, logged_by, reported_on), {
+    button(t("results.void"), () => voidReports(unit, logged_by, arrivalDays), {
       variant: "tertiary",
       ariaContext: phoneName(logged_by),
     });

@@ -1,4 +1,10 @@
-/** The dialogs in which an officer handles one proposal, or several at once. */
+/**
+ * The dialogs in which an officer handles one proposal, or several at once.
+ *
+ * Proposals that say the same can be joined. One is then the original, and the others are its duplicates, which the inbox
+ * lists under it. The server applies a request to the proposals in `ids` and also to their duplicates, so answering an
+ * original answers them all. Only deletion is limited to the proposals in `ids`.
+ */
 
 /** @import { Unit } from "../../../types.js" */
 /** @import { Proposal } from "../../../features/proposals/views.js" */
@@ -145,10 +151,19 @@ export function includeInConsultation(proposals, unit) {
 }
 
 /**
- * Marks proposals as duplicates of an original. Null makes them separate again.
- * @type {(ids: string[], original_id: string | null) => Promise<unknown>}
+ * Makes the proposals duplicates of an original. If the original is among them, it stays an original.
+ * @param {Pick<Proposal, "id">[]} proposals
+ * @param {string} original_id
  */
-const setOriginal = (ids, original_id) => post("/campaign/proposals/join", { body: { ids, original_id } });
+const joinTo = (proposals, original_id) =>
+  post("/campaign/proposals/join", { body: { ids: idsOf(proposals), original_id } });
+
+/**
+ * Makes an original's duplicates separate proposals again. The request names only the original, since that includes them.
+ * @param {string} originalId
+ */
+const separateFrom = (originalId) =>
+  post("/campaign/proposals/join", { body: { ids: [originalId], original_id: null } });
 
 /**
  * Makes one of the proposals the original, and the others its duplicates.
@@ -163,20 +178,17 @@ export function joinDuplicates(proposals) {
     formatError: formatGoneError,
     fields: (fields) => fields.choices("original_id", t("proposals.join.original"), choices, options),
     save: async (values) => {
-      await setOriginal(idsOf(proposals), values.text("original_id"));
+      await joinTo(proposals, values.text("original_id"));
       return { successMessage: t("proposals.join.done") };
     },
   });
 }
 
-/**
- * Releases all duplicates of an original.
- * @param {Proposal} proposal
- */
+/** @param {Proposal} original */
 export const separateDuplicates = ({ id, duplicates }) =>
   runMutation(async () => {
-    await setOriginal([id], null);
-    return { successMessage: t("proposals.separate.done"), undo: () => setOriginal(idsOf(duplicates), id) };
+    await separateFrom(id);
+    return { successMessage: t("proposals.separate.done"), undo: () => joinTo(duplicates, id) };
   }, formatGoneError);
 
 /** @param {Proposal[]} proposals */

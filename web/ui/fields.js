@@ -4,7 +4,7 @@ import { t } from "../texts/common/index.js";
 /** @import { Content } from "../types.js" */
 import { formatDay } from "../texts/formats.js";
 import { ValidationError } from "./errors.js";
-import { html, nothing } from "./html.js";
+import { html, nothing, repeat } from "./html.js";
 
 /**
  * @typedef {object} FieldOptions
@@ -28,6 +28,14 @@ const msOf = (time) => Date.parse(`1970-01-01T${time}Z`);
 /** @param {ValueOptions["onChange"]} onChange */
 const valueListener = (onChange) => (/** @type {Event & {target: HTMLInputElement}} */ event) =>
   onChange?.(event.target.value);
+
+/**
+ * Renders each choice in an element of its own. The browser keeps what the user has chosen in the element, so if elements
+ * were reused by position, a change to the list would move the user's choice to another value.
+ * @param {Choice[]} choices
+ * @param {(choice: Choice, index: number) => Content} renderChoice
+ */
+const renderByValue = (choices, renderChoice) => repeat(choices, ({ value }) => value, renderChoice);
 
 /** Each method renders a field. Name a field as the API does, and its errors find it. */
 export class Fields {
@@ -178,7 +186,7 @@ export class Fields {
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
       <select class="ds-input" id=${field.id} name=${name} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
         aria-describedby=${field.describedBy} @change=${valueListener(options.onChange)}>
-        ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === options.value}>${label}</option>`)}
+        ${renderByValue(choices, ({ value, label }) => html`<option value=${value} ?selected=${value === options.value}>${label}</option>`)}
       </select>
       ${field.error}</div>`;
   }
@@ -193,7 +201,7 @@ export class Fields {
   choices(name, label, choices, options = {}) {
     const field = this.declare(name, label, options);
     const checked = options.values ?? [options.value];
-    const inputs = choices.map(({ value, label, hint }, index) => {
+    const inputs = renderByValue(choices, ({ value, label, hint }, index) => {
       const id = index ? `${field.id}-${index}` : field.id;
       return html`<div class="ds-field">
         <input class="ds-input" id=${id} name=${name} type=${options.values ? "checkbox" : "radio"} value=${value}

@@ -11,11 +11,12 @@ from tests.conftest import System
 from tests.support.branches import name_of, unused_branch
 from tests.support.door_reports import tallied_doors
 from tests.web.conftest import check_accessibility, new_page, sign_in
-from tests.web.controls import press, submit_form
+from tests.web.controls import field, press, submit_form
 from tests.web.menus import choose_more
 from tests.web.steps.goal_board import conversations_on_board
 
 BRANCH = unused_branch()
+REPORTING_BRANCH = unused_branch()
 
 
 def knock(system: System, area_id: str) -> None:
@@ -72,6 +73,31 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
     page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
     expect(page.get_by_text("Avslutad", exact=True)).to_be_visible()
     assert conversations_on_board(embedded, BRANCH) == before
+
+
+def test_report_keeps_its_topic_and_campaign_when_the_choices_change(
+    page: Page, embedded: System
+) -> None:
+    yesterday = str(today() - timedelta(days=1))
+    common = {"unit": REPORTING_BRANCH, "method": "listen"}
+    todays = {"name": "Dagens", "starts_on": str(today()), "topics": ["skola", "vård"]}
+    yesterdays = {"name": "Gårdagens", "starts_on": yesterday, "ends_on": yesterday}
+    ok(embedded.call("POST", "campaign", "/campaigns", {**common, **todays}))
+    ok(embedded.call("POST", "campaign", "/campaigns", {**common, **yesterdays}))
+    sign_in(page, embedded, "programme_officer", REPORTING_BRANCH)
+    page.goto("/doors/reports")
+    press(page, "Rapportera samtal")
+    page.get_by_text("Välj ämnen").click()
+    field(page, "Vård").check()
+
+    campaign = page.get_by_role("combobox", name="Kampanj")
+    campaign.select_option(label="Dagens")
+    expect(page.get_by_role("dialog").get_by_role("checkbox")).to_have_count(2)
+    expect(field(page, "Vård")).to_be_checked()
+
+    page.locator("[name=held_on]").fill(yesterday)
+    expect(campaign).to_contain_text("Gårdagens")
+    expect(campaign).to_have_value("")
 
 
 def test_english_reader_gets_party_and_topics_in_english(

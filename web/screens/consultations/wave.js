@@ -48,10 +48,10 @@ const QUESTIONS = /** @type {const} */ ([
 /**
  * Returns each question's result, which is undefined until it is counted.
  * @param {string} id
- * @param {Unit} unit
+ * @param {string} [unitCode] The whole party if it is left out.
  */
-async function fetchResults(id, unit) {
-  const { items } = await get("/metrics/panel-results", { query: { unit: unit.code } });
+async function fetchResults(id, unitCode) {
+  const { items } = await get("/metrics/panel-results", { query: { unit: unitCode } });
   return QUESTIONS.map(([question, measure]) => {
     const result = items.find(({ key }) => key === measure)?.waves.find((wave) => wave.wave_id === id);
     // Undefined if the programme has no goal for this question.
@@ -63,17 +63,25 @@ async function fetchResults(id, unit) {
 /** @typedef {Awaited<ReturnType<typeof fetchResults>>} Results */
 
 /**
- * Whether the metrics service has counted enough of a closed wave's answers for the result to be shown.
- * @param {Results} results
+ * Returns the unit's results so far, and how many of the whole wave's answers have been counted.
+ * @param {string} id
  * @param {Unit} unit
  */
-function isCounted(results, unit) {
-  // Only members who took part are asked whether it was rewarding, so that result may never come.
-  const awaited = results.filter(({ question }) => question !== "rewarding");
-  if (awaited.some(({ result }) => !result)) return false;
-  // A district may have too few answers for good, whereas the party lacks a share only until more have been counted.
-  return unit.kind !== "party" || awaited.every(({ result }) => result?.share !== null);
+async function fetchCount(id, unit) {
+  // The party's results are fetched first, so that a district's are at least as complete.
+  const ofParty = await fetchResults(id);
+  const results = unit.kind === "party" ? ofParty : await fetchResults(id, unit.code);
+  // Everyone answers the question about taking part.
+  const countedAnswers = ofParty.find(({ question }) => question === "participated")?.result?.answers ?? 0;
+  return { results, countedAnswers };
 }
+
+/**
+ * Whether all of a closed wave's answers are counted. Until then, its shares can still change.
+ * @param {Wave} wave
+ * @param {{countedAnswers: number}} count
+ */
+const isCounted = (wave, count) => count.countedAnswers >= wave.answered;
 
 /** @param {Wave} wave */
 function drawSample({ id }) {
@@ -157,7 +165,6 @@ function renderResultEntry({ question, goalKey, result }, unit) {
 
 /** @type {(results: Results, unit: Unit) => unknown} */
 function renderResultCard(results, unit) {
-  if (!isCounted(results, unit)) return renderQuestionsCard(t("panel.counting"));
   return card(
     { title: t("panel.result", { unit: nameOfUnit(unit.code, unit.name) }) },
     html`<p class="soft">${t("panel.result_about")}</p>
@@ -170,20 +177,22 @@ export default function waveScreen({ path: { id = "" }, unit: chosen, session })
   // Only the party and the districts have results.
   const unit = chosen.kind === "district" ? chosen : session.unit;
   const wave = createResource(() => get("/membership/panel/waves/{wave_id}", { path: { wave_id: id } }));
-  const results = createResource(() => fetchResults(id, unit));
+  const count = createResource(() => fetchCount(id, unit));
   // Follow the turnout until the answers are published, and then wait for them to be counted.
   poll(async () => {
     if (!wave.value) return;
     if (!wave.value.closed_on) await wave.refetch();
-    else if (wave.value.answered >= MIN_ANSWERS && results.value && !isCounted(results.value, unit))
-      await results.refetch();
+    else if (wave.value.answered >= MIN_ANSWERS && count.value && !isCounted(wave.value, count.value))
+      await count.refetch();
   }, REFRESH_MS);
 
   /** @param {Wave} value */
   function renderOutcome(value) {
     if (statusOf(value) !== "closed") return renderQuestionsCard(t("panel.secret"));
     if (value.answered < MIN_ANSWERS) return renderQuestionsCard(t("panel.few"));
-    return renderResource(results, (loaded) => renderResultCard(loaded, unit));
+    return renderResource(count, (loaded) =>
+      isCounted(value, loaded) ? renderResultCard(loaded.results, unit) : renderQuestionsCard(t("panel.counting")),
+    );
   }
   return () => {
     const tabTitle = t("panel.title");

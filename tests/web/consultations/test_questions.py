@@ -88,3 +88,10 @@ def test_member_answers_once_and_officer_follows_turnout(
     sign_in(page, embedded, "programme_officer", "gavleborg", home=BRANCH)
     page.goto("/consultations?list=local")
     expect(page.get_by_role("table", name="Lokala rådslag")).to_contain_text(QUESTION)
+
+
+def test_failure_to_list_unanswered_results_is_shown(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    page.route(re.compile("unanswered=true"), lambda route: route.abort())
+    page.goto("/consultations")
+    expect(page.get_by_role("main").get_by_role("alert")).to_be_visible()

@@ -79,9 +79,14 @@ export default function consultations({ unit, query }) {
   });
   const actions = button(t("consultations.new"), () => askMembers(unit), { variant: "primary", icon: "plus" });
   const renderContent = () => renderResource(list, ({ items, loadMore }) => table.render(items, { loadMore }));
+  // The card is usually absent, so it shows no "Loading". If the list has failed too, one warning is enough.
+  const renderUnanswered = () =>
+    unanswered.error && !list.error
+      ? renderResource(unanswered, renderUnansweredCard)
+      : renderUnansweredCard(unanswered.value ?? []);
   return () =>
     page({ title: t("consultations.title"), actions }, [
-      renderUnansweredCard(unanswered.value ?? []),
+      renderUnanswered(),
       local === undefined ? nothing : renderListMenu(local),
       card({}, renderContent()),
     ]);

@@ -38,6 +38,11 @@ test("lines that look like several doors are doubtful", () => {
   assert.deepEqual([...several, ...clear, "Ågatan 4-6; ?", "Ågatan 4,3,2"].filter(isDoubtful), several);
 });
 
+test("a question mark after a comma means that the doors are unknown", () => {
+  for (const line of ["Ågatan 3,?,", "Ågatan 3,?", "Ågatan 3, ?"])
+    assert.deepEqual(readAddresses(line)[0].entrance, { label: "Ågatan 3" });
+});
+
 test("only long streets are divided, and evenly", () => {
   const list = [...street("Ågatan", 2), ...street("Bygatan", 3), ...street("Långgatan", 8), ...street("Gränden", 5)];
   const areas = divide(readAddresses(list.join("\n")), { doors: 60, addresses: 6 });

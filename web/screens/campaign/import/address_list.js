@@ -44,11 +44,12 @@ const refusal = (problem, line, text) =>
 
 /**
  * Splits a line at semicolons or tabs. A line without them is split at commas only if it looks like CSV, so
- * "Storgatan 2,3,2" has three cells, but "Storgatan 2, 4, 6" has one.
+ * "Storgatan 2,3,2" has three cells, but "Storgatan 2, 4, 6" has one. A final question mark is a cell, as in "Storgatan 3, ?".
  * @param {string} text
  */
 function cellsOf(text) {
-  const csvCells = /^([^,]+),(\d*),(.*)$/.exec(text)?.slice(1);
+  const csvMatch = /^([^,]+),(\d*),(.*)$/.exec(text) ?? /^(.+), *(\?)[, ]*$/.exec(text);
+  const csvCells = csvMatch?.slice(1);
   const cells = /[;\t]/.test(text) ? text.split(/[;\t]/) : (csvCells ?? [text]);
   return cells.map((cell) => cell.replaceAll('"', "").replace(/\s+/g, " ").trim());
 }

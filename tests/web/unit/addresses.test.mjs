@@ -193,3 +193,15 @@ test("a retry stores the addresses that an unanswered attempt put into the empty
     ["Ågatan 1", "Ågatan 2"],
   );
 });
+
+test("a new area does not repeat a number after an earlier area was deleted", async (context) => {
+  const items = [2, 3].map((id) => ({ id, name: `Centrum ${id}`, entrances: [{ label: `Ågatan ${id}` }] }));
+  const names = [];
+  context.mock.method(globalThis, "fetch", async (url, { method, body }) => {
+    if (method === "POST" && String(url).endsWith("/areas")) names.push(JSON.parse(body).name);
+    return Response.json({ token: "t", items, next: null });
+  });
+  const choices = { name: "Centrum", size: { doors: 60, addresses: 40 }, isByDoor: false };
+  await new AreaBatch("1280", "12800101").store(readAddresses("Ågatan 1"), choices);
+  assert.deepEqual(names, ["Centrum 4"]);
+});

@@ -37,6 +37,20 @@ export async function deleteAreas(ids) {
   }
 }
 
+/**
+ * Returns the number after which new areas are numbered. That is how many areas there are, unless a deletion has left a
+ * higher number in use: "Centrum 2" and "Centrum 3" give 3.
+ * @param {Area[]} areas
+ * @param {string} name The new areas' name, without a number.
+ */
+function lastNumberOf(areas, name) {
+  const numbers = areas.map((area) => {
+    const [, areaName, number] = /^(.*) (\d+)$/.exec(area.name) ?? [];
+    return areaName === name ? Number(number) : 0;
+  });
+  return Math.max(areas.length, ...numbers);
+}
+
 export class AreaBatch {
   /**
    * The areas that the last attempt may have created.
@@ -72,7 +86,7 @@ export class AreaBatch {
     if (!newAddresses.length) throw new ValidationError({ list: t("addresses.all_known") });
     const groups = planAreas(newAddresses, choices.size, choices.isByDoor);
     try {
-      await this.#storeGroups(groups, choices, existing.length);
+      await this.#storeGroups(groups, choices, lastNumberOf(existing, choices.name));
     } catch (error) {
       await this.#deleteCreated();
       throw error;
@@ -96,14 +110,14 @@ export class AreaBatch {
   }
 
   /**
-   * Stores an area for each group of addresses. If two areas exist already, the new ones are "Centrum 3" and so on.
+   * Stores an area for each group of addresses. If `lastNumber` is 2, the new ones are "Centrum 3" and so on.
    * @param {ListedAddress[][]} groups
    * @param {Choices} choices
-   * @param {number} existingCount
+   * @param {number} lastNumber
    */
-  async #storeGroups(groups, choices, existingCount) {
+  async #storeGroups(groups, choices, lastNumber) {
     const { emptyArea } = this;
-    const isNumbered = existingCount + groups.length > 1;
+    const isNumbered = lastNumber + groups.length > 1;
     const indexes = [...groups.keys()];
     // The first group goes into `emptyArea`. Change that area last, because the clean-up only deletes the new ones.
     const order = emptyArea ? [...indexes.slice(1), 0] : indexes;
@@ -111,7 +125,7 @@ export class AreaBatch {
       const group = groups[index];
       /** @type {AreaBody} */
       const body = {
-        name: isNumbered ? `${choices.name} ${existingCount + index + 1}` : choices.name,
+        name: isNumbered ? `${choices.name} ${lastNumber + index + 1}` : choices.name,
         mode: choices.isByDoor && !group.some(hasUnknownDoors) ? "visits" : "tally",
         entrances: group.map(({ entrance }) => entrance),
       };

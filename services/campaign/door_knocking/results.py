@@ -171,14 +171,18 @@ def _describe_reporter(logged_by: str | None, totals: _Totals) -> ReporterResult
 def _select_groups(
     reporter: InstrumentedAttribute[Any], logged_at: InstrumentedAttribute[datetime]
 ) -> Select[*tuple[Any, ...]]:
-    """Begin a query that groups one kind of report by volunteer and area."""
+    """Begin a query that groups one kind of report by volunteer, area and day of arrival.
+
+    That day is in the database's time zone, so it overlaps at most two of the party's days. A
+    group's first and last arrival therefore show every day on which its reports arrived.
+    """
     return select(
         reporter.label("reporter"),
         Area.id.label("area_id"),
         Area.name.label("area_name"),
         func.min(logged_at).label("first_logged_at"),
         func.max(logged_at).label("last_logged_at"),
-    ).group_by(reporter, Area.id, Area.name)
+    ).group_by(reporter, Area.id, Area.name, func.date(logged_at))
 
 
 def _select_visits(tree: Tree, unit: str, day: date) -> Select[*tuple[Any, ...]]:

@@ -69,6 +69,19 @@ def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database)
     assert results(database, unit="1281").reporters == []
 
 
+def test_every_day_on_which_a_phones_reports_arrived_is_listed(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for arrival in (START, START + DAY, START + 2 * DAY):
+        monkeypatch.setattr(clock, "now", lambda now=arrival: now)
+        with database.transaction() as session:
+            make_conversation(session, held_on=ON, logged_by="a")
+
+    (phone,) = results(database).reporters
+
+    assert phone.reported_on == [ON, ON + DAY, ON + 2 * DAY]
+
+
 def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
     play_canvass(postgresql)
 

@@ -14,7 +14,7 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { activityStage, hasActivityBegun, loadRelated, renderActivityCards } from "./activity_cards.js";
 import { reportAttendance } from "./attendance.js";
-import { inviteToActivity } from "./invite.js";
+import { openInvitationForm } from "./invite.js";
 import { cancelActivity, removeReport, restoreActivity } from "./outcomes.js";
 import { createActivityPictureView } from "./picture.js";
 import { t } from "./texts/index.js";
@@ -105,7 +105,7 @@ function renderHeadingButtons(activity, { canInvite, invitations }, session) {
   const inviteLabel = t(activity.board_only ? "activities.call_board" : "activities.invite");
   const inviteOptions = hasInvited ? {} : primary;
   const invite = canInvite
-    ? button(inviteLabel, () => inviteToActivity(activity), { ...inviteOptions, icon: "mail" })
+    ? button(inviteLabel, () => openInvitationForm(activity), { ...inviteOptions, icon: "mail" })
     : nothing;
   const actions = html`
     ${hasActivityBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}

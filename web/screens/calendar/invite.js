@@ -23,7 +23,7 @@ import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
-export function inviteToActivity({ id: about_id, kind, unit, unit_name, board_only, open }) {
+export function openInvitationForm({ id: about_id, kind, unit, unit_name, board_only, open }) {
   const id = newId();
   const message = new MessageFields(unit);
   /** @type {Selection} */

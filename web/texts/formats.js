@@ -73,7 +73,7 @@ export const formatInstant = (when) => `${formatDay(when)} ${formatTime(when)}`;
 export const dayOf = (when) => wallClock(when).slice(0, 10);
 
 /**
- * The time fields write it: `18:00`.
+ * The time as time fields write it: `18:00`.
  * @param {When} when
  */
 export const timeOf = (when) => wallClock(when).slice(11, 16);
@@ -88,18 +88,31 @@ export const thisYear = () => Number(today().slice(0, 4));
 export const addDays = (day, days) => new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
 
 /**
+ * Returns how many milliseconds the programme's clocks are ahead of UTC at an instant.
+ * @param {number} instant
+ */
+const offsetAt = (instant) => Date.parse(`${wallClock(instant)}Z`) - instant;
+
+/**
  * Returns the instant at which the programme's clocks show this day and time.
- * For the hour that autumn repeats, it is the first one. The hour that spring skips moves an hour ahead.
+ *
+ * On a day when summer time starts or ends, there are two offsets from UTC to choose from. The old offset is used,
+ * unless only the new one gives the wanted time. In Stockholm in 2026:
+ *
+ *     29 March 02:30      never occurs    old offset, +1    01:30 UTC, when the clocks show 03:30
+ *     29 March 12:00      occurs once     new offset, +2    10:00 UTC
+ *     25 October 02:30    occurs twice    old offset, +2    00:30 UTC, which is the first time
+ *
  * @param {string} day
  * @param {string} time
  */
 export function instantOf(day, time = "00:00") {
-  const wanted = Date.parse(`${day}T${time}Z`);
-  const offsetAt = (/** @type {number} */ instant) => Date.parse(`${wallClock(instant)}Z`) - instant;
-  const before = offsetAt(wanted - DAY_MS);
-  const after = offsetAt(wanted + DAY_MS);
-  const hasChanged = offsetAt(wanted - before) !== before && offsetAt(wanted - after) === after;
-  return new Date(wanted - (hasChanged ? after : before)).toISOString();
+  const clockReading = Date.parse(`${day}T${time}Z`); // Subtracting the offset from this gives the instant.
+  const oldOffset = offsetAt(clockReading - DAY_MS);
+  const newOffset = offsetAt(clockReading + DAY_MS);
+  const givesWantedTime = (/** @type {number} */ offset) => offsetAt(clockReading - offset) === offset;
+  const needsNewOffset = !givesWantedTime(oldOffset) && givesWantedTime(newOffset);
+  return new Date(clockReading - (needsNewOffset ? newOffset : oldOffset)).toISOString();
 }
 
 // The first use of a locale is slow, so these are created when a screen is rendered, after it has requested its data.

@@ -1,4 +1,11 @@
-/** The table. It pages, sorts and selects, and becomes cards on a phone. */
+/**
+ * The table. It pages, sorts and selects, and becomes cards on a phone.
+ *
+ * What "Show more" does depends on whether the browser has the whole list:
+ *
+ * - While the server has further rows, the table shows every loaded row, and the button loads the next page.
+ * - Once the list is complete, the table shows the first `#rowLimit` rows, and the button raises that limit.
+ */
 
 import { t } from "../texts/common/index.js";
 import { compareTexts, formatNumber } from "../texts/formats.js";
@@ -11,7 +18,7 @@ const PAGE_ROWS = 50;
 /** A table with at most this many rows is seen at a glance, and does not say how many they are. */
 const SHORT_ROWS = 20;
 const MIN_ROWS_FOR_SORT_MENU = 6;
-/** The most rows that the server's last page is expected to add. */
+/** How many rows of the server's last page are shown as soon as it arrives. Any further rows need "Show more". */
 const LAST_PAGE_ALLOWANCE_ROWS = PAGE_ROWS * 4;
 
 /**
@@ -57,7 +64,8 @@ export class Table {
    */
   render(rows, { total, loadMore } = {}) {
     if (loadMore) {
-      // The limit applies once the last page has arrived, and must not hide any loaded row then.
+      // The next page may complete the list, and the limit then starts to apply. Raise it now, or a table that shows
+      // 150 rows would shrink to 50 when its last 30 arrive.
       this.#rowLimit = rows.length + LAST_PAGE_ALLOWANCE_ROWS;
       return this.#renderView({ shown: rows, totalRows: total, sortable: [], loadMore });
     }

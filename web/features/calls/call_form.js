@@ -1,13 +1,17 @@
 /**
  * The form for what came of a call: the answer, and for a new member also interests, course offers, a task and a mentor.
  *
- * Each of these is an Entry, which is saved by a request of its own and can be removed again. A Person has either a
- * `member` or a `prospect`. A step is one of the two courses that a new member must be offered: "introduction" or "education".
+ * A `Person` has either a `member` or a `prospect`. A step is one of the two courses that a new member must be offered:
+ * "introduction" or "education".
+ *
+ * Each filled-in part of the form becomes an `Entry`, which is saved by a request of its own and can be removed again.
+ * So an attempt to save can fail midway, for example with the task saved and the mentor refused. `SavedEntries` keeps
+ * track of that, so that the officer can correct the form and try again.
  */
 
 /** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Person } from "./cells.js" */
-/** @import { Answer, Entry } from "./entries.js" */
+/** @import { Answer, Entry, Step } from "./entries.js" */
 import { getAll, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { addDays, earliestDay, formatPhone, today } from "../../texts/formats.js";
@@ -40,6 +44,59 @@ function answersFor({ member }) {
 /** @param {Person["member"]} member */
 const isNew = (member) => Boolean(member && earliestDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS));
 
+/**
+ * The part of the form that an entry comes from. "joiningCall" is the call in which a prospect agrees to join.
+ * @typedef {"call" | "joiningCall" | "interests" | "task" | "mentor" | Step} Part
+ */
+
+/**
+ * The entries that one form has saved, over all its attempts.
+ *
+ * A part is sent with the same id in every attempt. If the server already has that id with the same values, it reports
+ * success and saves nothing twice. If the values differ, it refuses the request.
+ */
+class SavedEntries {
+  /** @type {Map<Part, string>} */
+  #ids = new Map();
+  /** @type {Map<Part, Entry>} */
+  #entries = new Map();
+
+  /** @param {Part} part */
+  #idOf(part) {
+    const id = this.#ids.get(part) ?? newId();
+    this.#ids.set(part, id);
+    return id;
+  }
+
+  /**
+   * @param {Part} part
+   * @param {Entry} entry
+   */
+  async add(part, entry) {
+    await entry.add(this.#idOf(part));
+    this.#entries.set(part, entry);
+  }
+
+  /**
+   * Removes the entries that an earlier attempt saved, but that the officer no longer wants. For example, the call with
+   * the answer "joined" was saved, the server refused the new member, and the officer has now chosen "declined".
+   * @param {Map<Part, Entry>} wanted What the form contains now.
+   */
+  async removeUnwanted(wanted) {
+    for (const [part, entry] of this.#entries) {
+      if (wanted.has(part)) continue;
+      await entry.remove(this.#idOf(part));
+      this.#entries.delete(part);
+      // The removed record keeps its id on the server, so saving this part again needs a new id.
+      this.#ids.delete(part);
+    }
+  }
+
+  async removeAll() {
+    for (const [part, entry] of this.#entries) await entry.remove(this.#idOf(part));
+  }
+}
+
 export class CallForm {
   /** Empty until the caller chooses. A new member's other entries can be saved without an answer. */
   #answer = "";
@@ -47,23 +104,10 @@ export class CallForm {
   #interests;
   /** @type {import("../../ui/resource.js").Resource<Training["UpcomingSession"][]> | undefined} */
   #sessions;
-  /** A second attempt has the same ids, so that it saves nothing twice. */
-  #ids = {
-    member: newId(),
-    call: newId(),
-    joiningCall: newId(),
-    interests: newId(),
-    task: newId(),
-    mentor: newId(),
-    introduction: newId(),
-    education: newId(),
-  };
-  /**
-   * What has been saved so far, by id.
-   * @type {Map<string, Entry>}
-   */
-  #saved = new Map();
-  /** True from the first saved entry until the last. If it is still true when the dialog closes, a request failed midway. */
+  /** The id that a prospect gets as a member. It is the same in every attempt, so that they are registered only once. */
+  #newMemberId = newId();
+  #saved = new SavedEntries();
+  /** Whether an attempt has saved something, but not everything. If the dialog closes then, the officer must be told. */
   isHalfSaved = false;
 
   /**
@@ -82,9 +126,7 @@ export class CallForm {
     });
   }
 
-  undo = async () => {
-    for (const [id, entry] of this.#saved) await entry.remove(id);
-  };
+  undo = () => this.#saved.removeAll();
 
   /** @param {Fields} fields */
   #renderFields(fields) {
@@ -147,29 +189,12 @@ export class CallForm {
   }
 
   /**
-   * @param {string} id
+   * @param {Part} part
    * @param {Entry} entry
    */
-  async #saveEntry(id, entry) {
-    await entry.add(id);
-    this.#saved.set(id, entry);
+  async #saveEntry(part, entry) {
+    await this.#saved.add(part, entry);
     this.isHalfSaved = true;
-  }
-
-  /**
-   * Takes back what a failed attempt has saved, and the form no longer has. For example, the call "joined" was saved, the
-   * new member was rejected, and the officer has now chosen another answer.
-   * @param {Map<string, Entry>} wantedEntries
-   */
-  async #removeAbandonedEntries(wantedEntries) {
-    for (const [name, id] of Object.entries(this.#ids)) {
-      const savedEntry = this.#saved.get(id);
-      if (!savedEntry || wantedEntries.has(id)) continue;
-      await savedEntry.remove(id);
-      this.#saved.delete(id);
-      // The removed record keeps its id, so saving that entry again needs a new one.
-      Object.assign(this.#ids, { [name]: newId() });
-    }
   }
 
   /**
@@ -180,41 +205,38 @@ export class CallForm {
     const { id: prospect_id, unit, prospect } = this.person;
     if (!prospect) return;
     const contact = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
-    const member = { id: this.#ids.member, unit, joined_on: today(), source: prospect.source, prospect_id };
+    const member = { id: this.#newMemberId, unit, joined_on: today(), source: prospect.source, prospect_id };
     // A prospect's calls cannot be changed once they have joined, so the call comes first.
-    await this.#saveEntry(
-      this.#ids.joiningCall,
-      callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller),
-    );
+    const call = callEntry(this.person, { called_on: today(), answer: "joined" }, this.caller);
+    await this.#saveEntry("joiningCall", call);
     await post("/membership/members", { body: { ...member, ...contact } });
     this.isHalfSaved = false;
     return { successMessage: t("calls.registered", { name: contact.name }), rowId: prospect_id };
   }
 
   /**
-   * Returns the entries by id. The task and the mentor come first, since the service can reject them, and it is best if
-   * it does so before the rest is saved.
+   * Returns an entry for each filled-in part, in the order of saving. The task and the mentor come first, since the
+   * server can refuse them, and it is best if it does so before the rest is saved.
    * @param {Values} values
    */
   #entries(values) {
     const { person } = this;
-    const ids = this.#ids;
     const day = today();
     const taskTitle = values.text("title");
     const mentor = this.#mentor.chosen;
-    /** @type {Map<string, Entry>} */
+    /** @type {Map<Part, Entry>} */
     const entries = new Map();
-    if (taskTitle) entries.set(ids.task, taskEntry(person, { unit: person.unit, title: taskTitle, started_on: day }));
+    if (taskTitle) entries.set("task", taskEntry(person, { unit: person.unit, title: taskTitle, started_on: day }));
     if (mentor)
-      entries.set(ids.mentor, mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
+      entries.set("mentor", mentorEntry(person, { unit: mentor.unit, mentor_id: mentor.member_id, started_on: day }));
     const { changes } = this.#interests;
-    if (changes.added.length || changes.removed.length) entries.set(ids.interests, interestsEntry(person, changes));
+    if (changes.added.length || changes.removed.length) entries.set("interests", interestsEntry(person, changes));
     for (const step of coursesToOffer(person)) {
       const session_id = values.text(step);
-      if (session_id) entries.set(ids[step], offerEntry(person, step, { session_id, offered_on: day }));
+      if (session_id) entries.set(step, offerEntry(person, step, { session_id, offered_on: day }));
     }
     const answer = answersFor(person).find((possibleAnswer) => possibleAnswer === this.#answer);
-    if (answer) entries.set(ids.call, callEntry(person, { called_on: day, answer }, this.caller));
+    if (answer) entries.set("call", callEntry(person, { called_on: day, answer }, this.caller));
     return entries;
   }
 
@@ -222,8 +244,8 @@ export class CallForm {
   async #saveAll(values) {
     const entries = this.#entries(values);
     if (!entries.size) throw new ValidationError({ answer: t("calls.choose_something") });
-    await this.#removeAbandonedEntries(entries);
-    for (const [id, entry] of entries) await this.#saveEntry(id, entry);
+    await this.#saved.removeUnwanted(entries);
+    for (const [part, entry] of entries) await this.#saveEntry(part, entry);
     this.isHalfSaved = false;
     return {
       successMessage: t("calls.saved", { name: contactName(this.person) }),

@@ -1,7 +1,21 @@
 /**
- * `/roles/new-board`: one form for everybody whom the annual meeting elected. It has a row for each seat, in which the
- * officer says whether the holder was re-elected, who succeeds them, or that the seat is vacant. One request saves it all,
- * and the access service then mails invitations to the new officers.
+ * `/roles/new-board`: one form for everybody whom a unit's annual meeting elected.
+ *
+ * The form has a row for each seat, which is one person's place in either a role or an elected office:
+ *
+ *                       example     `role`              `title`      `sphere`       can grant permissions
+ *     role              treasurer   "treasurer"         null         null           yes
+ *     elected office    auditor     "elected_office"    "Auditor"    "off_board"    no
+ *
+ * The roles are listed in the organisation's configuration (`programme`), whereas a unit names its offices freely.
+ * A leader is anybody whose role may appoint others, such as the chair and the vice chair. `FIRST_LEADER` is the chair's role.
+ *
+ * The officer records a decision for each seat, and one request saves them all:
+ *
+ *     "same"      The holder was re-elected. They keep their appointment, and only its term is renewed.
+ *     "new"       The holder's appointment ends, and a successor's starts. If the role grants permissions, the access
+ *                 service mails the successor an invitation to sign in.
+ *     "vacant"    The holder's appointment ends.
  *
  * Each `Row` holds its decision and successor, because they change what is rendered. The dates are the form's own values.
  */
@@ -37,9 +51,9 @@ await loadStyles(new URL("roles.css", import.meta.url));
  * @typedef {object} Row
  * @property {number} key Ends the names of the row's fields, as in `decision-3`.
  * @property {string} role
- * @property {string | null} title An elected office's title, such as "Auditor". The programme's roles have none.
- * @property {Membership["Mandate"]["sphere"]} sphere Where an elected office is: "party" (on the board), "off_board"
- *   (such as auditor) or "public" (such as councillor). The programme's roles have none.
+ * @property {string | null} title Only an elected office has one.
+ * @property {Membership["Mandate"]["sphere"]} sphere Where an elected office is: "party" (on the unit's board),
+ *   "off_board" (such as auditor) or "public" (such as councillor).
  * @property {Holder | undefined} holder Who had the seat before the meeting.
  * @property {string} decision "same", "new" or "vacant".
  * @property {{id: string, name: string, address: ReturnType<typeof loadEmailAddress> | null}} [successor] `address` is the
@@ -86,7 +100,8 @@ const sendsInvitations = (electedOn) => electedOn >= addDays(today(), -INVITATIO
 function isUpForElection({ role, holder }) {
   const isElectedOffice = Boolean(holder?.title);
   if (isElectedOffice) return holder?.sphere !== "public";
-  return role === FIRST_LEADER || programme.roles[role]?.elected || Boolean(holder?.mandate_until);
+  const hasTerm = Boolean(holder?.mandate_until);
+  return role === FIRST_LEADER || programme.roles[role]?.elected || hasTerm;
 }
 
 /** @type {(seat: Seat, key: number) => Row} */
@@ -239,7 +254,7 @@ function renderSummary(rows, electedOn) {
 }
 
 /**
- * Whether the user leads the unit now, and none of its present leaders will do so afterwards.
+ * Whether the user is one of the unit's leaders, and none of those leaders is still a leader after the meeting.
  * @param {Row[]} rows
  */
 function handsOverLeadership(rows) {

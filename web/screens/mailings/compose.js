@@ -4,6 +4,11 @@
  * The selection is usually a named list, such as all new members. An officer can also check or filter members in
  * `/members`, or write to an activity's participants. Those screens store their custom selection in the draft, and open
  * this screen. Beside the selection, the screen shows its audience: how many will get the mail, and how many cannot.
+ *
+ * People can miss the mail at two points, and the screen lists both:
+ *
+ * - `leftOut` counts an activity's participants who never got into the selection, such as guests and those on the waiting list.
+ * - `NO_MAIL_REASONS` are about people who are in the selection, but whom the server will not mail.
  */
 
 /** @import { Context, Screen } from "../../types.js" */
@@ -31,18 +36,19 @@ import { html, nothing } from "../../ui/html.js";
 import { button, card, page } from "../../ui/layout.js";
 import { navigateWithToast, runMutation, showErrorToast } from "../../ui/mutation.js";
 import { pickUnit } from "../../ui/pickers.js";
-import { rerender } from "../../ui/render.js";
+import { loadStyles, rerender } from "../../ui/render.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
-import "./results.js";
+
+await loadStyles(new URL("mailings.css", import.meta.url));
 
 /**
  * @typedef {object} Draft
  * @property {string} id
  * @property {Selection} selection
  * @property {Selection} [customSelection] Stays among the choices while the officer tries a named list.
- * @property {LeftOut[]} leftOut
+ * @property {LeftOut[]} leftOut Belongs to the custom selection.
  * @property {string} subject
  * @property {string} text
  * @property {string} [time]
@@ -52,6 +58,12 @@ import "./results.js";
 const CUSTOM = "custom";
 /** The reasons for which a selected person gets no mail. */
 const NO_MAIL_REASONS = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
+
+/**
+ * Whether the selection was made on another screen. This screen's menu can neither pick single members nor filter.
+ * @param {Selection} selection
+ */
+const isCustom = ({ member_ids, interest, competence }) => Boolean(member_ids || interest || competence);
 
 /** @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
 const renderSummary = (audience, selection) => html`
@@ -83,7 +95,7 @@ class Composer {
     /** @type {Draft} */
     this.draft = { id: newId(), selection: {}, leftOut: [], subject: "", text: "", ...stored };
     const { selection } = this.draft;
-    if (selection.member_ids || selection.interest || selection.competence) this.draft.customSelection = selection;
+    if (isCustom(selection)) this.draft.customSelection = selection;
     const { interest, competence } = this.draft.customSelection ?? {};
     /** The names of interests and competences, with which the custom selection is described. */
     this.vocabulary = createResource(async () => (interest || competence ? fetchVocabulary() : []));
@@ -126,7 +138,7 @@ class Composer {
     const { selection, customSelection: custom, subject } = this.draft;
     const customChoices = custom ? [{ value: CUSTOM, label: describeSelection(custom, this.vocabulary.value) }] : [];
     const lists = [...customChoices, ...recipientChoices()];
-    const choice = selection === custom ? CUSTOM : choiceOf(selection);
+    const choice = isCustom(selection) ? CUSTOM : choiceOf(selection);
     const isToAll = choice === "all";
     return html`
       <div class="columns recipients">

@@ -1,10 +1,13 @@
 /**
- * The two checklists. Each has its own source, and both are converted to a `Line` for each step:
+ * Renders the overview's two checklists:
  *
- * - The yearly steps: the mail service sends them as `ToDo`s, each with a `state`.
- * - The first day: the browser works out its `Step`s by itself, in `first_day.js`.
+ * - "The first day" is what a unit does when it starts to use the application, such as appointing its officers.
+ *   `first_day.js` works out those steps in the browser.
+ * - The yearly steps are what a unit does from January to April, such as printing the annual report and holding the
+ *   annual meeting. The mail service works them out, because they are also in the officers' weekly e-mail.
  *
- * The mail service stores which steps of both are skipped.
+ * A step becomes done by itself when the data shows that it is. A chair can also skip a step for the whole unit, which
+ * the mail service stores for both checklists.
  */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
@@ -21,15 +24,27 @@ import { buildUrl } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 
 /**
- * A row of a checklist or of the to-do list. `key` is the to-do's kind or the step's key. Only a step of a checklist has a `state`, such as
- * "open", "done" or "skipped". `action` renders the row's button, which is the primary one for the first row.
- * @typedef {ReturnType<typeof toDoRow> & {key: string, state: Mail["ToDo"]["state"], action: (isPrimary: boolean) => Content}} Line
+ * A row of a checklist, or of the overview's to-do list.
+ * @typedef {object} Line
+ * @property {string} key Identifies the step or the kind of to-do, such as "print_report".
+ * @property {Mail["ToDo"]["state"]} state "open", "done", "skipped", or "later" if the step cannot be done yet.
+ *   A to-do that is not a step of a checklist has no state.
+ * @property {Content} leading The icon.
+ * @property {string} title
+ * @property {Content} description
+ * @property {(isPrimary: boolean) => Content} action Renders the button that leads to where the work is done.
  */
 
 /**
  * Given the key of a step that was just skipped, returns the toast, if one is needed.
  * @typedef {(step: string) => MutationResult | void} ToastAfterSkipping
  */
+
+/**
+ * The one step that no data can show to be done: printing the annual report. So its skip button says "Mark as done",
+ * and the server returns the step as "done", not "skipped", once that button has been pressed.
+ */
+const MANUAL_STEP = "print_report";
 
 /** @type {(toDos: Mail["ToDo"][], unit: Unit) => Line[]} */
 export const toDoLines = (toDos, unit) =>
@@ -52,7 +67,7 @@ export async function setSkipped(unit, key, isSkipped) {
 /**
  * A checklist's row, with a button that lets a chair skip or restore the step.
  * @param {Line} line
- * @param {boolean} isNext
+ * @param {boolean} isNext Whether this is the first open step, whose button is the primary one.
  * @param {Context} context
  * @param {ToastAfterSkipping} [toastAfterSkipping]
  * @returns {Parameters<typeof itemList>[0][number]}
@@ -64,8 +79,7 @@ function stepRow({ key, state, leading, title, description, action }, isNext, { 
     await setSkipped(unit, key, !isSkipped);
     return isSkipped ? undefined : toastAfterSkipping?.(key);
   };
-  // Samtal cannot tell whether the report was printed, so the service returns that step as "done" once it is skipped.
-  const skipTextKey = key === "print_report" ? "week.mark_done" : "week.skip";
+  const skipTextKey = key === MANUAL_STEP ? "week.mark_done" : "week.skip";
   const label = t(isSkipped ? "week.restore" : skipTextKey);
   const maySkip = session.scopes.includes("membership:appoint");
   const toggle = maySkip

@@ -1,7 +1,19 @@
-/** `/courses`: who is owed which training and by when, and the nearest session to offer them. */
+/**
+ * `/courses`: who is owed which training and by when, and the nearest session to offer them.
+ *
+ * An obligation is the party's duty to offer one member one kind of training. An officer selects members in the list,
+ * and makes the offer in one of three ways: by mailing an invitation ("invite"), by recording a conversation ("talked"),
+ * or by giving them seats ("enrol"). The URL's `stage` says which members are listed:
+ *
+ *     owed             all who await an offer
+ *     late             those of them whose deadline has passed
+ *     due_this_year    those of them whose deadline is today or later this year
+ *     offered          those who have had an offer, but have not taken the course
+ */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Column } from "../../ui/table.js" */
+/** @import { Way } from "../../features/courses/offers.js" */
 /** @import { Upcoming } from "../../features/courses/words.js" */
 import { get, getAll } from "../../api/client.js";
 import { COURSE_PURPOSES, withNames } from "../../features/courses/names.js";
@@ -39,10 +51,12 @@ const SESSIONS_SHOWN = 2;
 const PAGE_SIZE = 50;
 /** The most rows that the API returns at once. */
 const MAX_PAGE_SIZE = 500;
-/** The lists of members. "owed" has all who await an offer, and "late" and "due_this_year" each have some of them. */
 const STAGES = /** @type {const} */ (["owed", "late", "due_this_year", "offered"]);
-/** The menu always has these stages. A goal's page links to the other two, which the menu has only while selected. */
-const MENU_STAGES = ["owed", "offered"];
+/**
+ * The stages that an officer opens from a goal's page, by a link such as "Invite the 3 who are waiting". That link has
+ * already said whom to invite, so these lists start with everybody selected. The menu has such a stage only while it is open.
+ */
+const LINKED_STAGES = ["late", "due_this_year"];
 
 /** @type {Screen} */
 export default function trainingScreen(context) {
@@ -92,7 +106,7 @@ const renderListMenu = (filter, counts) =>
   listMenu(
     t("shell.list"),
     OWED_KINDS.flatMap((kind) =>
-      STAGES.filter((stage) => MENU_STAGES.includes(stage) || isSelected(filter, kind, stage)).map((stage) => ({
+      STAGES.filter((stage) => !LINKED_STAGES.includes(stage) || isSelected(filter, kind, stage)).map((stage) => ({
         label: `${courseKindName(kind)}: ${t(`courses.stage.${stage}`).toLowerCase()}`,
         href: currentUrlWith({ kind, stage }),
         isCurrent: isSelected(filter, kind, stage),
@@ -183,9 +197,8 @@ class MemberList {
    */
   constructor(filter, unit) {
     this.filter = filter;
-    // A link such as "Invite the 3 who are waiting" has already said whom to invite. Select them only once, because a
-    // reload must not select a member again whom the user has deselected.
-    let selectsOnLoad = !MENU_STAGES.includes(filter.stage);
+    // This is true only for the first load, because a refetch must not select a member whom the user has deselected.
+    let selectsOnLoad = LINKED_STAGES.includes(filter.stage);
     // Only loaded rows can be selected, so such a list loads as many as it can.
     const limit = selectsOnLoad ? MAX_PAGE_SIZE : PAGE_SIZE;
     this.members = createPagedResource(async (cursor) => {
@@ -249,7 +262,8 @@ class MemberList {
   }
 
   /**
-   * @param {string} way How the training was offered.
+   * Clears the selection after an offer. Only an invitation needs a mark, because the other ways are recorded at once.
+   * @param {Way} way
    * @param {Obligation[]} chosen
    */
   finishOffer(way, chosen) {

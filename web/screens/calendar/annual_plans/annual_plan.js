@@ -1,4 +1,12 @@
-/** The annual plan's activities in one year, each with its months and what the unit has made of it. */
+/**
+ * Lists what the annual plans ask of a unit in one year, and how much of it the unit has planned or held.
+ *
+ * The party or a district owns an annual plan. Each entry of the plan asks the units below to hold an activity between
+ * two days (`from`, `to`). An entry can be taken off the list in two ways:
+ *
+ * - The owner withdraws it for everybody (`withdrawn_at`). It is then not shown here.
+ * - A unit below the owner decides not to hold it (`dropped`). It is then shown last, with a button that restores it.
+ */
 
 /** @import { Unit } from "../../../types.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
@@ -16,20 +24,27 @@ import { byStart, getPublished, renderMonths, touchesYear } from "./entries.js";
 /** @typedef {Entry & {annualPlan: AnnualPlan}} EntryWithPlan */
 
 /**
+ * Fetches an annual plan with its entries, as the unit sees it.
+ * @param {Unit} unit
+ * @param {AnnualPlan} annualPlan
+ */
+function fetchPlanAsSeenBy(unit, { id, unit: owner }) {
+  // With `unit`, the server returns only the entries that apply to that unit, with its local changes. The owner asks
+  // without it, to get all the entries as they were written.
+  const query = owner === unit.code ? {} : { unit: unit.code };
+  return get("/campaign/annual-plans/{plan_id}", { path: { plan_id: id }, query });
+}
+
+/**
  * Returns the unit's entries that touch the year, the earliest first.
  * @param {Unit} unit
  * @param {number} year
  * @returns {Promise<EntryWithPlan[]>}
  */
 async function fetchEntries(unit, year) {
-  // The unit that owns an annual plan sees all of it, also the entries that are for the units below.
-  const requests = (await getPublished(unit, year)).map(({ id, unit: owner }) =>
-    get("/campaign/annual-plans/{plan_id}", {
-      path: { plan_id: id },
-      query: owner === unit.code ? {} : { unit: unit.code },
-    }),
-  );
-  return (await Promise.all(requests))
+  const published = await getPublished(unit, year);
+  const annualPlans = await Promise.all(published.map((annualPlan) => fetchPlanAsSeenBy(unit, annualPlan)));
+  return annualPlans
     .flatMap((annualPlan) => annualPlan.entries.map((entry) => ({ ...entry, annualPlan })))
     .filter((entry) => touchesYear(entry.from, entry.to, year) && !entry.withdrawn_at)
     .sort(byStart);
@@ -41,12 +56,13 @@ async function fetchEntries(unit, year) {
  * @param {EntryWithPlan} entry
  */
 function entryRow(unit, year, entry) {
+  // A saved entry always has an id. Its type makes the id optional only because a request may leave it out.
   const { id = null, template_id, title, kind, from, to, held, planned } = entry;
   if (entry.dropped) {
     const restore = () => setDropped(unit, entry.annualPlan, entry, false);
     return { title, trailing: button(t("annual_plan.restore"), restore, { variant: "tertiary", ariaContext: title }) };
   }
-  // An entry without a `unit_kind` is for every level.
+  // An entry without a `unit_kind` is for every level, such as both districts and branches.
   const isForThisLevel = (entry.unit_kind ?? unit.kind) === unit.kind;
   const canPlan = to >= today() && isForThisLevel;
   const plan = () => planActivity(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });

@@ -36,6 +36,7 @@ async function fetchAnnualPlans({ code }, year) {
   const requests = all
     .filter((annualPlan) => touchesYear(annualPlan.starts_on, annualPlan.ends_on, year))
     .map(({ id = "" }) => get("/campaign/annual-plans/{plan_id}", { path: { plan_id: id }, query: {} }));
+  // The server lists the latest plan first.
   const earlier = all.find(
     (annualPlan) => firstYearOf(annualPlan) < year && firstYearOf(annualPlan) >= year - MAX_YEARS_AHEAD,
   );

@@ -1,4 +1,13 @@
-/** How head office adds, changes and withdraws the annual plan's entries. */
+/**
+ * The dialogs in which the owner of an annual plan, head office or a district, adds, changes and withdraws its entries.
+ *
+ * An entry asks units to hold an activity between two days. Two fields say which units: `units` names parts of the
+ * organisation, and `unit_kind` a level within them. For example, Skåne and "branch" mean every branch in Skåne.
+ *
+ * Each entry is based on a template, which is a reusable description of an activity. The template's material is its
+ * instructions and links. Editing a template makes a new version of it, but an entry keeps the version that it was added
+ * with, until the owner moves it to the latest.
+ */
 
 /** @import { Fields } from "../../../ui/fields.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
@@ -7,7 +16,7 @@ import { newId } from "../../../api/requests.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { diffValues, openFormDialog } from "../../../ui/form.js";
-import { html } from "../../../ui/html.js";
+import { html, nothing } from "../../../ui/html.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { buildUrl } from "../../../ui/url.js";
@@ -35,6 +44,7 @@ export const setWithdrawn = (entry, withdrawn) =>
  * @param {Campaign["TemplateListed"][]} templates
  */
 function templateField(fields, templates) {
+  // The server refuses an entry whose template has no material, because the units would not know what to do.
   const choices = templates
     .filter((template) => template.has_material)
     .map(({ id, title }) => ({ value: id, label: title }))
@@ -63,7 +73,8 @@ export function addEntry(annualPlan, year) {
       if (!template) throw new ValidationError({ template_id: t("form.choose") });
       const unit_kind = LEVELS.find((level) => level === values.text("unit_kind")) ?? null;
       const title = values.text("title") || template.title;
-      const body = { ...entryValues(values), id, title, template_id: template.id, units: [annualPlan.unit], unit_kind };
+      const units = [annualPlan.unit]; // The form always addresses the owner's whole area.
+      const body = { ...entryValues(values), id, title, template_id: template.id, units, unit_kind };
       const entry = await post("/campaign/annual-plans/{plan_id}/entries", {
         path: { plan_id: annualPlan.id ?? "" },
         body,
@@ -71,6 +82,24 @@ export function addEntry(annualPlan, year) {
       return { successMessage: t("annual_plan.added"), undo: () => patchEntry(entry, { withdrawn: true }) };
     },
   });
+}
+
+/**
+ * Links to the entry's template. If the template has a newer version, a checkbox offers to move the entry to it.
+ * @param {Fields} fields
+ * @param {Campaign["TemplateWhole"]} template
+ * @param {number} entryVersion
+ */
+function renderTemplateVersion(fields, template, entryVersion) {
+  const link = html`<a href=${buildUrl(`/activities/templates/${template.id}`)}>${template.title}</a>`;
+  const hasNewerVersion = template.latest > entryVersion;
+  const options = {
+    value: true, // The box is ticked from the start.
+    errorMessage: t("annual_plan.no_material"), // The server refuses a version without material.
+  };
+  return html`
+    <p>${t("activities.template")}: ${link}</p>
+    ${hasNewerVersion ? fields.checkbox("template_version", t("annual_plan.latest"), options) : nothing}`;
 }
 
 /**
@@ -83,14 +112,11 @@ export function changeEntry(annualPlan, entry) {
   const template = createStaticResource(() =>
     get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }),
   );
-  /** @type {(fields: Fields, loaded: Campaign["TemplateWhole"]) => unknown} */
-  const renderTemplateVersion = (fields, loaded) => html`
-    <p>${t("activities.template")}: <a href=${buildUrl(`/activities/templates/${template_id}`)}>${loaded.title}</a></p>
-    ${loaded.latest > version ? fields.checkbox("template_version", t("annual_plan.latest"), { value: true, errorMessage: t("annual_plan.no_material") }) : null}`;
   return openFormDialog({
     title: t("annual_plan.change"),
-    fields: (fields) =>
-      html`${renderEntryFields(fields, annualPlan, entry)}${renderResource(template, (loadedTemplate) => renderTemplateVersion(fields, loadedTemplate))}`,
+    fields: (fields) => html`
+      ${renderEntryFields(fields, annualPlan, entry)}
+      ${renderResource(template, (loaded) => renderTemplateVersion(fields, loaded, version))}`,
     async save(values) {
       const newerVersion = values.isChecked("template_version") ? template.value?.latest : undefined;
       const { changes, earlier } = diffValues(

@@ -17,7 +17,8 @@ import { t } from "../texts/index.js";
 import { addTemplate } from "./material.js";
 
 /**
- * `sprakkafe` for "Språkkafé".
+ * Returns the identifier for a new kind of activity: `sprakkafe` for "Språkkafé". The server allows only a to z and "_"
+ * in it. So "Steg 1" and "Steg 2" both give `steg`, and the form then asks for another name for the second.
  * @param {string} label
  */
 const slugOf = (label) =>

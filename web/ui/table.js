@@ -75,6 +75,16 @@ export class Table {
     return this.#renderView({ shown, totalRows: rows.length, sortable, loadMore: null });
   }
 
+  /**
+   * Selects rows for the user. It also lifts the row limit, so that nobody acts on a selected row that they cannot see.
+   * @param {Row[]} rows
+   */
+  select(rows) {
+    for (const row of rows) this.selected.add(this.options.key(row));
+    this.#rowLimit = Infinity;
+    rerender();
+  }
+
   /** @param {{shown: Row[], totalRows: number | undefined, sortable: Column<Row>[], loadMore: (() => unknown) | null}} list */
   #renderView({ shown, totalRows, sortable, loadMore }) {
     const { label, key, columns, checkboxLabel } = this.options;

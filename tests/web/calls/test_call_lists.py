@@ -364,6 +364,24 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
     expect(page.get_by_role("rowheader")).to_have_text(["Linnéa Lindén"])
 
 
+def test_selecting_all_as_spam_shows_every_selected_row(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    send_form(embedded, unit)
+    sign_in(page, embedded, unit=unit)
+
+    def repeat_the_row(route: Route) -> None:
+        listed = route.fetch().json()
+        rows = [{**listed["items"][0], "id": str(uuid4())} for _ in range(51)]
+        route.fulfill(json={**listed, "items": rows})
+
+    page.goto("/calls")
+    page.route("**/call-list?*list=requests*", repeat_the_row)
+    choose_more(page, "Rensa skräp")
+    press_last(page, "Markera alla")
+    expect(page.get_by_role("button", name="Ta bort 51 markerade")).to_be_visible()
+    expect(page.get_by_role("rowheader")).to_have_count(51)
+
+
 def test_officers_browser_stores_nothing_about_a_member(
     playwright: Playwright, embedded: System, tmp_path: Path
 ) -> None:

@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
-from tests.web.conftest import check_accessibility, sign_in
+from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.controls import click, press_last, row_with, submit
 from tests.web.menus import choose_list, choose_more, open_tab
 from tests.web.steps.mailbox import recipients
@@ -237,6 +237,10 @@ def test_list_of_the_late_selects_more_than_an_ordinary_page(page: Page, embedde
     embedded.settle()
     page.goto("/courses?stage=late")
     expect(page.locator(".list-actions")).to_contain_text("51 valda")
+    expect(page.get_by_role("rowheader")).to_have_count(51)
+    page.set_viewport_size(DESK)  # On a phone, the table has no header.
+    page.locator("thead").get_by_role("checkbox").uncheck()
+    expect(page.locator(".list-actions")).not_to_contain_text("vald")
 
 
 def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: System) -> None:

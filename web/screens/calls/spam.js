@@ -7,7 +7,6 @@ import { CALL_PURPOSES, COLUMNS, contactName } from "../../features/calls/cells.
 import { discardAsSpam } from "../../features/calls/person.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState, page } from "../../ui/layout.js";
-import { rerender } from "../../ui/render.js";
 import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { currentUrlWith } from "../../ui/url.js";
@@ -15,18 +14,14 @@ import { fetchCallCounts } from "./counts.js";
 import { t } from "./texts/index.js";
 
 /**
- * @param {Set<string>} selected
+ * @param {Table<Person>} table
  * @param {Person[]} people
  */
-function renderToolbar(selected, people) {
-  const spam = people.filter(({ id }) => selected.has(id));
-  const selectAll = () => {
-    for (const { id } of people) selected.add(id);
-    rerender();
-  };
+function renderToolbar(table, people) {
+  const spam = people.filter(({ id }) => table.selected.has(id));
   const label = t("calls.spam_selected", { count: spam.length });
   return html`<div class="toolbar">
-    ${button(t("calls.spam_select_all"), selectAll)}
+    ${button(t("calls.spam_select_all"), () => table.select(people))}
     ${spam.length ? button(label, () => discardAsSpam(spam), { variant: "primary", isDestructive: true, icon: "trash" }) : nothing}
   </div>`;
 }
@@ -54,7 +49,7 @@ export function createSpamScreen(unit, identityColumns) {
   const renderList = () =>
     renderResource(
       requests,
-      ({ items, loadMore }) => html`${items.length ? renderToolbar(table.selected, items) : nothing}
+      ({ items, loadMore }) => html`${items.length ? renderToolbar(table, items) : nothing}
       ${table.render(items, { loadMore, total: counts.value?.requests })}`,
     );
   return () => page({ title: t("calls.spam"), subtitle: t("calls.spam_about"), back }, card({}, renderList()));

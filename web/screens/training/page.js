@@ -26,7 +26,6 @@ import { courseKindName } from "../../texts/names.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, dateBadge, emptyState, itemList, page, tag } from "../../ui/layout.js";
 import { listMenu } from "../../ui/menus.js";
-import { rerender } from "../../ui/render.js";
 import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { loadBranchNames, unitName } from "../../ui/unit_name.js";
@@ -206,7 +205,7 @@ class MemberList {
       // `unitName` starts to load a missing name, so that the units' names load at the same time as the members'.
       for (const obligation of items) if (obligation.unit !== unit.code) unitName(obligation.unit);
       const named = await withNames(items, COURSE_PURPOSES.owed);
-      if (selectsOnLoad) this.select(named);
+      if (selectsOnLoad) this.table.select(named);
       selectsOnLoad = false;
       return { items: named, next };
     });
@@ -250,15 +249,9 @@ class MemberList {
       ...this.filter,
       chosen: chosen.map(({ member_id }) => member_id),
       sessions: () => fetchSessions(this.filter),
-      chooseAll: () => this.select(invitable),
+      chooseAll: () => this.table.select(invitable),
       onDone: (way) => this.finishOffer(way, chosen),
     });
-  }
-
-  /** @param {Obligation[]} obligations */
-  select(obligations) {
-    for (const { id } of obligations) this.table.selected.add(id);
-    rerender();
   }
 
   /**

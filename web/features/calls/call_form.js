@@ -78,13 +78,14 @@ class SavedEntries {
   }
 
   /**
-   * Removes the entries that an earlier attempt saved, but that the officer no longer wants. For example, the call with
-   * the answer "joined" was saved, the server refused the new member, and the officer has now chosen "declined".
+   * Removes the entries that an earlier attempt saved, but that the officer has since cleared or edited. For example, the
+   * call with the answer "joined" was saved, the server refused the new member, and the officer has now chosen "declined".
    * @param {Map<Part, Entry>} wanted What the form contains now.
    */
   async removeUnwanted(wanted) {
     for (const [part, entry] of this.#entries) {
-      if (wanted.has(part)) continue;
+      const isUnchanged = JSON.stringify(wanted.get(part)?.details) === JSON.stringify(entry.details);
+      if (isUnchanged) continue;
       await entry.remove(this.#idOf(part));
       this.#entries.delete(part);
       // The removed record keeps its id on the server, so saving this part again needs a new id.

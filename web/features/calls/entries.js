@@ -11,6 +11,7 @@ import { get, patch, post } from "../../api/client.js";
 
 /**
  * @typedef {object} Entry
+ * @property {object} details What the record says, by which an edited entry is told from the one that was saved.
  * @property {(id: string) => Promise<unknown>} add Saves the record, under an id that the caller has made.
  * @property {(id: string) => Promise<unknown>} remove Takes that record back, as if it had never been saved.
  */
@@ -57,6 +58,7 @@ function prospectCallEntry({ id: prospect_id }, { called_on, answer }, callerId)
   const hasReplied = answer === "later" || answer === "declined" || answer === "joined";
   const ask = { asked_on: called_on, by: callerId, answer: hasReplied ? answer : null };
   return {
+    details: ask,
     add: (id) => post("/membership/prospects/{prospect_id}/asks", { path: { prospect_id }, body: { id, ...ask } }),
     remove: (id) => post("/membership/asks/{ask_id}/void", { path: { ask_id: id }, body: {} }),
   };
@@ -70,6 +72,7 @@ function prospectCallEntry({ id: prospect_id }, { called_on, answer }, callerId)
 function memberCallEntry({ id: member_id }, { called_on, answer }) {
   const call = { called_on, answer: /** @type {Membership["MemberCallRequest"]["answer"]} */ (answer) };
   return {
+    details: call,
     add: (id) => post("/membership/members/{member_id}/calls", { path: { member_id }, body: { id, ...call } }),
     remove: (id) => post("/membership/member-calls/{call_id}/void", { path: { call_id: id }, body: {} }),
   };
@@ -84,6 +87,7 @@ function memberCallEntry({ id: member_id }, { called_on, answer }) {
  * @returns {Entry}
  */
 export const offerEntry = ({ id: member_id }, step, offer) => ({
+  details: offer,
   add: async (id) => {
     await post("/training/offers", { body: { id, member_id, ...offer } });
     await waitUntilMembershipShows(member_id, step, { isOffered: true });
@@ -132,6 +136,7 @@ async function waitUntilMembershipShows(member_id, step, expected) {
  * @returns {Entry}
  */
 export const taskEntry = ({ id: member_id }, { unit, title, started_on }) => ({
+  details: { unit, title, started_on },
   add: (id) => post("/membership/roles", { body: { id, member_id, unit, role: TASK_ROLE, title, started_on } }),
   remove: (id) => post("/membership/roles/{role_id}/void", { path: { role_id: id }, body: {} }),
 });
@@ -157,6 +162,7 @@ async function changeInterests(member_id, { toAdd, toRemove }) {
  * @returns {Entry}
  */
 export const interestsEntry = (person, { added, removed }) => ({
+  details: { added, removed },
   add: () => changeInterests(person.id, { toAdd: added, toRemove: removed }),
   remove: () => changeInterests(person.id, { toAdd: removed, toRemove: added }),
 });
@@ -169,6 +175,7 @@ export const interestsEntry = (person, { added, removed }) => ({
  * @returns {Entry}
  */
 export const mentorEntry = (person, { unit, mentor_id, started_on }) => ({
+  details: { unit, mentor_id, started_on },
   add: (id) => post("/membership/mentorships", { body: { id, mentor_id, mentee_id: person.id, unit, started_on } }),
   remove: (id) =>
     post("/membership/mentorships/{mentorship_id}/end", {

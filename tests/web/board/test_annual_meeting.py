@@ -59,3 +59,15 @@ def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) ->
     expect(row_of(page, "Styrelsen", new.name)).to_contain_text("Sekreterare")
     expect(row_of(page, "Styrelsen", chair.name)).to_contain_text("Mandattid till")
     expect(page.get_by_text(old.name)).to_have_count(0)
+
+
+def test_suggested_term_counts_from_the_meeting(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", unused_branch())
+    page.goto("/roles/new-board")
+    last_day_of_last_month = today().replace(day=1) - timedelta(days=1)
+
+    page.get_by_label("Mötets dag").fill(str(last_day_of_last_month))
+
+    a_year_later = today().replace(year=today().year + 1, day=1) - timedelta(days=1)
+    term = page.get_by_label("Mandattidens sista dag för ordförande")
+    expect(term).to_have_value(str(a_year_later))

@@ -29,7 +29,7 @@ import { isSelf } from "../../api/session.js";
 import { loadEmailAddress, renderAddressFacts } from "../../features/roles/address.js";
 import { displayName } from "../../features/roles/cells.js";
 import { fetchOwnSeats, holderName, ROLES_PURPOSE } from "../../features/roles/holders.js";
-import { addDays, thisYear, today } from "../../texts/formats.js";
+import { addDays, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { ValidationError } from "../../ui/errors.js";
@@ -60,7 +60,7 @@ await loadStyles(new URL("roles.css", import.meta.url));
  *   e-mail address for the invitation, which is loaded only for a role that grants permissions.
  */
 
-/** A term with more days left than this was not up for election, so its last day is kept. */
+/** A term with more days than this left at the meeting was not up for election, so its last day is kept. */
 const RUNNING_TERM_DAYS = 183;
 /** If a role started more days ago than this, the access service sends no automatic invitation. */
 const INVITATION_DAYS = 30;
@@ -115,14 +115,17 @@ const rowOf = ({ role, holder }, key) => ({
 });
 
 /**
- * Returns the last day of this month next year, unless the holder's term runs on.
+ * Returns the last day of the meeting's month in the following year, unless the holder's term runs on.
  * @param {Row} row
+ * @param {string} electedOn
  */
-function suggestedEnd({ decision, holder }) {
+function suggestedEnd({ decision, holder }, electedOn) {
+  const meetingDay = electedOn || today(); // The field is empty while a date is half typed.
   const currentEnd = decision === "same" ? holder?.mandate_until : null;
-  if (currentEnd && currentEnd > addDays(today(), RUNNING_TERM_DAYS)) return currentEnd;
-  const thisMonth = Number(today().slice(5, 7));
-  return lastDayOfMonth(thisYear() + 1, thisMonth);
+  if (currentEnd && currentEnd > addDays(meetingDay, RUNNING_TERM_DAYS)) return currentEnd;
+  const year = Number(meetingDay.slice(0, 4));
+  const month = Number(meetingDay.slice(5, 7));
+  return lastDayOfMonth(year + 1, month);
 }
 
 /**
@@ -156,8 +159,8 @@ function renderSuccessorField(fields, row, unit) {
     ${field.error}${address ? renderResource(address, renderAddressFacts) : nothing}${lacksAddress(row) ? remedy : nothing}</div>`;
 }
 
-/** @type {(fields: Fields, row: Row, unit: NamedUnit) => Content} */
-function renderSeat(fields, row, unit) {
+/** @type {(fields: Fields, row: Row, unit: NamedUnit, electedOn: string) => Content} */
+function renderSeat(fields, row, unit, electedOn) {
   const { key, holder, decision } = row;
   const choices = [
     ...(holder ? [{ value: "same", label: t("board.reelected") }] : []),
@@ -170,7 +173,10 @@ function renderSeat(fields, row, unit) {
   };
   const textParams = roleTextParams(row);
   const term = () =>
-    fields.input(`mandate_until-${key}`, t("board.until_of", textParams), { type: "date", value: suggestedEnd(row) });
+    fields.input(`mandate_until-${key}`, t("board.until_of", textParams), {
+      type: "date",
+      value: suggestedEnd(row, electedOn),
+    });
   return html`<li>
     <div><b>${titleOf(row)}</b>${holder ? html`<small class="detail">${holderName(holder)}</small>` : nothing}</div>
     ${fields.choices(`decision-${key}`, t("board.decision_of", textParams), choices, { value: decision, onChange })}
@@ -336,7 +342,7 @@ async function saveBoard(rows, unit, values) {
 export default function newBoard(context) {
   const { unit } = context;
   const seats = createStaticResource(async () => (await fetchOwnSeats(unit)).filter(isUpForElection).map(rowOf));
-  // A copy of the field `elected_on`, with which the summary is redrawn before anything is saved.
+  // A copy of the field `elected_on`, with which the suggested terms and the summary are redrawn before anything is saved.
   let electedOn = today();
   const onChange = (/** @type {string} */ value) => {
     electedOn = value;
@@ -349,7 +355,7 @@ export default function newBoard(context) {
     <ul class="seats">
       <li class="soft captions" aria-hidden="true">
         <span>${t("board.seat")}</span><span>${t("board.decision")}</span><span>${t("roles.until")}</span></li>
-      ${rows.map((row) => renderSeat(fields, row, unit))}
+      ${rows.map((row) => renderSeat(fields, row, unit, electedOn))}
     </ul>
     <div class="buttons">${button(t("board.add"), () => addSeat(rows), { variant: "tertiary", icon: "plus" })}</div>
     ${renderSummary(rows, electedOn)}`;

@@ -93,7 +93,10 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(page.locator(".all-steps")).to_contain_text("3 av 6 steg klara")
     check_accessibility(page)
 
-    expect(page.get_by_role("button", name="Markera som klart")).to_be_visible()
+    click(page, "Markera som klart")
+    expect(page.locator(".all-steps")).to_contain_text("4 av 6 steg klara")
+    click(page, "Lägg tillbaka")
+    expect(page.locator(".all-steps")).to_contain_text("3 av 6 steg klara")
     page.get_by_role("link", name=f"Skriv ut rapporten för {OLD_YEAR}").click()
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
     expect(page.locator(".report")).to_contain_text("Preliminärt")

@@ -73,8 +73,9 @@ export async function setSkipped(unit, key, isSkipped) {
  * @returns {Parameters<typeof itemList>[0][number]}
  */
 function stepRow({ key, state, leading, title, description, action }, isNext, { session, unit }, toastAfterSkipping) {
-  if (state === "done") return { leading: icon("check"), title, trailing: tag(t("week.done"), "success") };
-  const isSkipped = state === "skipped";
+  const isDone = state === "done";
+  const isMarkedDone = isDone && key === MANUAL_STEP;
+  const isSkipped = state === "skipped" || isMarkedDone;
   const toggleSkipped = async () => {
     await setSkipped(unit, key, !isSkipped);
     return isSkipped ? undefined : toastAfterSkipping?.(key);
@@ -85,6 +86,10 @@ function stepRow({ key, state, leading, title, description, action }, isNext, { 
   const toggle = maySkip
     ? button(label, () => runMutation(toggleSkipped), { variant: "tertiary", ariaContext: title })
     : nothing;
+  if (isDone) {
+    const doneTag = tag(t("week.done"), "success");
+    return { leading: icon("check"), title, trailing: isMarkedDone ? [doneTag, toggle] : doneTag };
+  }
   if (isSkipped) return { leading: icon("minus"), title, description: t("week.skipped"), trailing: toggle };
   return { leading, title, description, trailing: [action(isNext), toggle] };
 }

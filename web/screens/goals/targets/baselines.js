@@ -1,4 +1,13 @@
-/** A unit's baselines: its goals' values before the programme began. */
+/**
+ * The card that lists a unit's baselines, and the dialog that edits one.
+ *
+ * A baseline is a goal's value before the party began to work by its programme. Its `baseline_source` says where it is from:
+ * - a text that an officer entered with the value, such as "Annual report 2024". Only this is the unit's own baseline.
+ * - "programme", if the programme itself states the value.
+ * - "first_wave", if the value is the result of the first survey of the members.
+ *
+ * A goal of the kind "ceiling" should stay below its target, as the number of members who leave should.
+ */
 
 import { formatValue, goalName, isShare } from "../../../features/goals/goal_card.js";
 /** @import { Target } from "./changes.js" */

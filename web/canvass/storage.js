@@ -39,16 +39,21 @@ export async function reopenDatabase() {
 
 /**
  * @template Result
- * @param {(connection: IDBPDatabase) => Promise<Result>} use
+ * @param {Promise<Result>} result
  * @returns {Promise<Result>}
  */
-function withDatabase(use) {
+function withTimeout(result) {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error("The database does not respond.")), TIMEOUT_MS);
-    const result = database.then(use);
     result.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
+
+/**
+ * @template Result
+ * @param {(connection: IDBPDatabase) => Promise<Result>} use
+ */
+const withDatabase = (use) => withTimeout(database.then(use));
 
 /** @type {<Name extends keyof State>(name: Name) => Promise<State[Name] | undefined>} */
 export const readStateOrFail = (name) => withDatabase((connection) => connection.get("state", name));
@@ -79,16 +84,28 @@ export function updateState(name, update) {
   });
 }
 
+/** Removes every value, and returns whether that worked. */
+async function clearState() {
+  try {
+    await withDatabase((connection) => connection.clear("state"));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Deletes the database and the page's files. */
 export async function deleteStorage() {
+  // Deleting waits until every tab has closed its connection, which a frozen tab cannot do. Clearing does not wait for that.
+  const isCleared = await clearState();
   const connection = await database.catch(() => null);
   connection?.close();
   try {
     // A database that failed to open may still hold what an earlier visit stored.
-    await deleteDB(NAME);
+    await withTimeout(deleteDB(NAME));
   } catch (error) {
     // Without a connection, the browser may have no database at all. Its volunteer must still be able to sign out.
-    if (connection) throw error;
+    if (connection && !isCleared) throw error;
   }
   // Only pages with TLS have caches.
   if (!globalThis.caches) return;

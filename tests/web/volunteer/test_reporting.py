@@ -516,6 +516,27 @@ def test_phone_without_tls_can_sign_out(page: Page, embedded: System, new_link: 
     page.wait_for_url("**/start")
 
 
+def test_phone_signs_out_while_a_frozen_tab_holds_the_database(
+    page: Page, embedded: System, new_link: NewLink
+) -> None:
+    join_canvass(page, embedded, new_link())
+    page.goto("/ute")
+    eventually(lambda: page.evaluate(HAS_ASKED), "the page has stored its log")
+    with closing(page.context.new_page()) as frozen_tab:
+        frozen_tab.goto("/web/canvass/storage.js")  # Any file of the same origin will do.
+        # Like a frozen tab, this connection does not close when it is asked to.
+        frozen_tab.evaluate("""async () => {
+          const { openDB } = await import("/web/lib/idb/index.js");
+          window.connection = await openDB("samtal");
+        }""")
+        page.bring_to_front()
+        page.get_by_role("button", name="Meny").click()
+        page.get_by_role("button", name="Logga ut").click()
+
+        page.wait_for_url("**/start")
+        assert frozen_tab.evaluate("connection.getAllKeys('state')") == []
+
+
 def test_report_from_before_the_first_area_can_be_undone(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

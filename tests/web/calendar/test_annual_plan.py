@@ -58,6 +58,21 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
 
 
+def test_district_renames_an_entry_and_undoes_it(page: Page, embedded: System) -> None:
+    publish_annual_plan(embedded, "halland")
+    sign_in(page, embedded, "programme_officer", "halland")
+    page.goto("/plan")
+    page.get_by_role("link", name="Vårt eget årshjul").click()
+    press_last(page, f"Ändra: {TITLE}")
+    page.get_by_role("textbox", name="Namn").fill("Söndagsfika")
+    press_last(page, "Spara")
+    renamed = page.get_by_role("button", name="Ändra: Söndagsfika")
+    expect(renamed).to_be_visible()
+    press_last(page, "Ångra")
+    expect(page.get_by_text("Ångrat.")).to_be_visible()
+    expect(renamed).to_have_count(0)
+
+
 def test_district_publishes_and_unpublishes_its_own_annual_plan(
     page: Page, browser: Browser, embedded: System
 ) -> None:

@@ -127,6 +127,7 @@ nav:
           - contributing/add-a-member-field.md
           - contributing/add-a-service.md
           - contributing/nameko.md
+          - contributing/write-a-migration.md
           - contributing/make-a-release.md
           - before-the-first-release.md
       - Reference:

@@ -1,14 +1,11 @@
-"""`scripts/check-migrations` rejects migrations that would break the released code."""
+"""`scripts/check-migrations` rejects migrations that would break an installation."""
 
 from pathlib import Path
-from runpy import run_path
 
 import pytest
 
 from tests.samtal import in_process
-from tests.support.process import PROJECT
 
-SCRIPT = PROJECT / "scripts" / "check-migrations"
 VERSIONS = "services/campaign/migrations/versions"
 NEW_TABLE = 'op.create_table("plan", sa.Column("id", sa.Uuid, nullable=False))'
 
@@ -18,14 +15,11 @@ class Project:
 
     def __init__(self, root: Path) -> None:
         self.root = root
+        (root / "docs/releases").mkdir(parents=True)
+        (root / "docs/releases/2.txt").touch()
+        (root / "docs/releases/migrations.txt").touch()
         self.write("0001", 'op.create_table("visit", sa.Column("id", sa.Uuid))')
-
-    def release(self, version: str) -> None:
-        """Record the migrations, as `scripts/release` does."""
-        lines = run_path(str(SCRIPT))["record_lines"](self.root)
-        path = self.root / "docs" / "releases" / f"{version}.txt"
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text("\n".join(lines), encoding="utf-8")
+        assert self.record() == ""
 
     def write(self, revision: str, *operations: str, head: str = "") -> Path:
         """Write a migration file whose `upgrade()` runs `operations`."""
@@ -36,18 +30,19 @@ class Project:
         path.write_text(f"{head}\n\ndef upgrade():\n    {up}\n\n\n{down}", encoding="utf-8")
         return path
 
-    def check(self) -> str:
+    def check(self, *options: str) -> str:
         """Run `scripts/check-migrations` and return its output."""
-        status, output = in_process.script(SCRIPT.name, self.root)
+        status, output = in_process.script("check-migrations", *options, self.root)
         assert status == int(".py" in output)
         return output
+
+    def record(self) -> str:
+        return self.check("--record")
 
 
 @pytest.fixture
 def project(tmp_path: Path) -> Project:
-    repository = Project(tmp_path)
-    repository.release("1.0.0")
-    return repository
+    return Project(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -68,7 +63,9 @@ def test_backward_incompatible_migration_is_rejected(
     project: Project, operation: str, said: str
 ) -> None:
     project.write("0002", operation)
-    assert f"{VERSIONS}/0002_change.py:4: {said}: v1.0.0 would not survive it" in project.check()
+    assert (
+        f"{VERSIONS}/0002_change.py:4: {said}: the previous version would not" in project.record()
+    )
 
 
 @pytest.mark.parametrize(
@@ -84,36 +81,42 @@ def test_backward_incompatible_migration_is_rejected(
 )
 def test_additive_migration_is_accepted(project: Project, operations: list[str]) -> None:
     project.write("0002", *operations)
+    assert project.record() == ""
+
+
+def test_table_can_be_dropped_once_a_recorded_format_works_without_it(project: Project) -> None:
+    project.write("0002", 'op.drop_table("visit")', head='survived_by = "v3"')
+    assert "would not survive" in project.record()
+    project.write("0002", 'op.drop_table("visit")', head='survived_by = "v2"')
+    assert project.record() == ""
+
+
+def test_table_is_protected_from_the_commit_that_creates_it(project: Project) -> None:
+    project.write("0002", NEW_TABLE)
+    project.write("0003", 'op.drop_table("plan")')
+    assert "0003_change.py:4: drop_table" in project.record()
+
+
+def test_migration_from_format_1_need_not_be_additive(project: Project) -> None:
+    path = project.write("0002", 'op.drop_table("visit")')
+    path.rename(path.with_name("0002_from_format_1.py"))
+    assert project.record() == ""
+
+
+def test_new_migration_must_be_recorded(project: Project) -> None:
+    project.write("0002", NEW_TABLE)
+    assert "0002_change.py: is not recorded" in project.check()
+    project.record()
     assert project.check() == ""
 
 
-def test_table_can_be_dropped_once_no_release_needs_it(project: Project) -> None:
-    project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.0.0"')
-    assert project.check() == ""
-    project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.1.0"')
-    assert "would not survive" in project.check()
-
-
-def test_editing_released_migration_is_rejected(project: Project) -> None:
-    project.write("0001", NEW_TABLE)
-    assert "0001_change.py: was released with v1.0.0" in project.check()
-
-
-def test_deleting_released_migration_is_rejected(project: Project) -> None:
-    (project.root / VERSIONS / "0001_change.py").unlink()
-    assert "0001_change.py: was released with v1.0.0" in project.check()
-
-
-def test_released_migration_may_not_even_change_its_imports(project: Project) -> None:
-    """scripts/upgrade compares whole files, so no installation could upgrade to such a release."""
+def test_edited_migration_is_rejected_and_not_recorded_again(project: Project) -> None:
+    """scripts/upgrade compares whole files, so even a new import counts as an edit."""
     path = project.root / VERSIONS / "0001_change.py"
     path.write_text("import sqlalchemy as sa" + path.read_text("utf-8"), "utf-8")
-    assert "0001_change.py: was released with v1.0.0" in project.check()
+    assert "0001_change.py: was edited or removed" in project.record()
 
 
-def test_migrations_are_compared_with_the_highest_release(project: Project) -> None:
-    project.release("1.9.0")
-    project.write("0002", NEW_TABLE)
-    project.release("1.10.0")
-    project.write("0003", 'op.drop_table("plan")')
-    assert "0003_change.py:4: drop_table: v1.10.0 would not survive" in project.check()
+def test_removed_migration_is_rejected(project: Project) -> None:
+    (project.root / VERSIONS / "0001_change.py").unlink()
+    assert "0001_change.py: was edited or removed" in project.check()

@@ -45,7 +45,6 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
         "metric samtal_",
         "permission mail write ^nameko-rpc$",
         "lock MIGRATIONS 20210321",
-        "migration campaign/0001_schema.py ",
     ):
         assert f"\n{line}" in text
 

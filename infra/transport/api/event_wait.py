@@ -61,6 +61,17 @@ class EventWait:
         self._invalidate_caches()
         return True
 
+    def wait_for(self, source: str) -> None:
+        """Wait briefly for the service `source`'s earlier events, and go on even if they are late.
+
+        A read calls this so that it shows what the user has just saved in `source`. Never call
+        this inside a transaction.
+        """
+        progress = self._progress_in(source)
+        if progress is not None:
+            progress.wait(self._arrived_at, WAIT_SECONDS)
+            self._invalidate_caches()
+
     def require_current(self, source: str, *, even_if_down: bool = False) -> None:
         """Wait for the service `source`'s earlier events, and raise Unavailable if they are late.
 

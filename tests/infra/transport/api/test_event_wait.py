@@ -70,6 +70,14 @@ def test_request_succeeds_if_its_event_arrives_during_the_wait(is_current: bool)
     assert service.wait.call_count == 1
 
 
+@pytest.mark.parametrize("is_current", [True, False])
+def test_read_that_waits_goes_on_with_the_events_that_have_arrived(is_current: bool) -> None:
+    service = Service(is_current=is_current)
+    service.event_wait.wait_for("membership")
+    assert service.wait.call_count == 1
+    assert LATE in service.known
+
+
 def test_required_events_refuse_a_request_only_while_their_source_is_up() -> None:
     def require(*, is_current: bool, is_up: bool) -> None:
         progress = Mock(wait=Mock(return_value=is_current), has_read_feed=Mock(return_value=is_up))

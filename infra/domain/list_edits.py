@@ -1,21 +1,22 @@
-"""Applies somebody's edit of a list, without undoing what others have done to it meanwhile."""
+"""Applies a user's edit of a list of choices, without undoing what others have changed since."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import TypeVar
 
 Item = TypeVar("Item")
 
 
-def apply_list_edit(
-    stored: Sequence[Item], earlier: Sequence[Item] | None, wanted: Sequence[Item]
+def merge_list_edit(
+    stored: Sequence[Item], earlier: Collection[Item] | None, edited: Sequence[Item]
 ) -> list[Item]:
-    """Return `stored` with the additions and removals that turn `earlier` into `wanted`.
+    """Return `stored`, with the items that the user added to `earlier` and without those removed.
 
-    For example, Anna reads [a, b] and saves [a, c], but Bo has added d in between. The result is
-    [a, d, c]. Repeating the edit changes nothing. Without `earlier`, `wanted` replaces the list.
+    For example, a page shows [a, b], and somebody else then stores [a, c]. If the user saves
+    [b, d], they have removed a and added d, so the result is [c, d]. Applying an edit twice changes
+    nothing more. Without `earlier`, the edit replaces the whole list.
     """
-    if earlier is None or set(earlier) == set(stored):
-        return list(wanted)
-    kept = [item for item in stored if item in wanted or item not in earlier]
-    added = [item for item in wanted if item not in earlier and item not in stored]
+    if earlier is None:
+        return list(edited)
+    kept = [item for item in stored if item in edited or item not in earlier]
+    added = [item for item in edited if item not in earlier and item not in stored]
     return kept + added

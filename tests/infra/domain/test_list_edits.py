@@ -1,17 +1,15 @@
-import pytest
+"""Tests that an edit from an old page keeps the newer changes to a list."""
 
-from infra.domain.list_edits import apply_list_edit
-
-
-@pytest.mark.parametrize(
-    ("stored", "expected"), [("ab", "ac"), ("abd", "adc"), ("b", "c"), ("abc", "ac"), ("", "c")]
-)
-def test_edit_keeps_what_others_added_and_removed(stored: str, expected: str) -> None:
-    edited = apply_list_edit(list(stored), ["a", "b"], ["a", "c"])
-
-    assert edited == list(expected)
-    assert apply_list_edit(edited, ["a", "b"], ["a", "c"]) == edited
+from infra.domain.list_edits import merge_list_edit
 
 
-def test_list_is_replaced_without_its_earlier_value() -> None:
-    assert apply_list_edit(["a", "b"], None, ["c"]) == ["c"]
+def test_edit_adds_and_removes_only_what_the_user_changed() -> None:
+    assert merge_list_edit(["a", "c"], ["a", "b"], ["b", "d"]) == ["c", "d"]
+
+
+def test_repeated_edit_changes_nothing_more() -> None:
+    assert merge_list_edit(["c", "d"], ["a", "b"], ["b", "d"]) == ["c", "d"]
+
+
+def test_edit_without_the_earlier_list_replaces_it() -> None:
+    assert merge_list_edit(["a", "c"], None, ["b"]) == ["b"]

@@ -12,6 +12,7 @@ from samtal.feeds.subscriptions import subscriptions
 from scripts.published import (
     asyncapi,
     events_markdown,
+    field_limits,
     goal_definitions,
     guides,
     log_events,
@@ -68,6 +69,7 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         **_pages_with_tables(root),
         **_service_readmes(root),
         **guides.generate(),
+        **field_limits.generate(),
         DEMO_CATALOGUE: _to_json(catalogue),
     }
 

@@ -4,11 +4,15 @@
  *
  *     const area = await get("/campaign/areas/{area_id}", { path: { area_id: id } });
  *
+ * `post`, `put`, `patch` and `remove` are writes. If a write in a form's or a button's action gets no answer, it does not
+ * throw, but waits until the request has been repeated. See `attempts.js`.
+ *
  * A request is sent as the person who has signed in, unless the option `token` gives another access token, or is null
  * for an anonymous request. The option `purpose` says why personal data is read, for the access log.
  */
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
+import { sendWrite } from "./attempts.js";
 import { restoreDemoTexts } from "./demo.js";
 import { hasErrorCode, parseJsonBody, readAll, request, throwUnavailable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
@@ -110,25 +114,38 @@ async function fetchJson(method, url, options) {
     // A read that follows a write must not join a read from before it.
     return parseJsonBody(await fetchResponse(method, url, options).finally(() => shareableReads.clear()));
   }
-  const read = startOrJoinRead(url, options);
-  unansweredReads.add(read);
-  const response = await read.finally(() => unansweredReads.delete(read));
+  const pending = startOrJoinRead(url, options);
+  unansweredReads.add(pending);
+  const response = await pending.finally(() => unansweredReads.delete(pending));
   return parseJsonBody(response.clone());
 }
 
 /** @type {(method: string) => (template: string, options: any) => Promise<any>} */
-const call = (method) => async (template, options) => fetchJson(method, await buildApiUrl(template, options), options);
+const read = (method) => async (template, options) => fetchJson(method, await buildApiUrl(template, options), options);
+
+/** @type {(method: string) => (template: string, options: any) => Promise<any>} */
+const write = (method) => async (template, options) => {
+  const url = await buildApiUrl(template, options);
+  // A copy, so that a repetition is unchanged whatever happens to the screen's objects meanwhile.
+  const body = options.body && JSON.parse(JSON.stringify(options.body));
+  return sendWrite({ method, url, body, send: () => fetchJson(method, url, { ...options, body }) });
+};
 
 /** @type {Call<"get">} */
-export const get = call("GET");
+export const get = read("GET");
+/**
+ * A POST that only reads, such as a search, whose words must stay out of the URL.
+ * @type {Call<"post">}
+ */
+export const lookUp = read("POST");
 /** @type {Call<"post">} */
-export const post = call("POST");
+export const post = write("POST");
 /** @type {Call<"put">} */
-export const put = call("PUT");
+export const put = write("PUT");
 /** @type {Call<"patch">} */
-export const patch = call("PATCH");
+export const patch = write("PATCH");
 /** @type {Call<"delete">} */
-export const remove = call("DELETE");
+export const remove = write("DELETE");
 
 /**
  * Returns the items of all pages of a list. For a list that can have thousands, use `createPagedResource`.

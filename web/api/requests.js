@@ -51,12 +51,13 @@ export class ApiError extends Error {
   }
 }
 
-/** The service did not respond, or is busy. `seconds` is the wait that it asks for. */
+/** The service did not respond, is busy, or crashed on this request. `seconds` is the wait that it asks for. */
 export class ServiceUnavailableError extends Error {
-  constructor(seconds = 0, isRateLimited = false) {
+  constructor(seconds = 0, isRateLimited = false, isCrash = false) {
     super("unreachable");
     this.seconds = seconds;
     this.isRateLimited = isRateLimited;
+    this.isCrash = isCrash;
   }
 }
 
@@ -104,7 +105,7 @@ async function fetchOrFail(path, json, headers, options) {
   const isProblemDocument = problem?.status === response.status;
   if (response.status >= 500 || isRateLimited || !isProblemDocument) {
     const waitSeconds = Number(response.headers.get("Retry-After"));
-    throw new ServiceUnavailableError(waitSeconds, isRateLimited);
+    throw new ServiceUnavailableError(waitSeconds, isRateLimited, isProblemDocument && response.status === 500);
   }
   throw new ApiError(path, problem, response.headers.get("X-Request-Id"));
 }

@@ -74,10 +74,9 @@ function openPictureForm({ picture, store }) {
       ${fields.input("image", t("picture.file"), { ...fileOptions, hint: t("picture.file_hint"), errorMessage: t("picture.invalid") })}
       ${fields.input("alt", t("picture.alt"), { value: picture?.alt, maxLength: 200, hint: t("picture.alt_hint") })}`,
     save: async (values) => {
-      const chosen = values.data.get("image");
-      // An empty file field gives a File without a name. Then only the alt text changes.
-      const hasNewFile = chosen instanceof File && chosen.name !== "";
-      const image = hasNewFile ? await encode(chosen) : null;
+      const chosen = values.get("image");
+      // Without a new file, only the alt text changes.
+      const image = chosen ? await encode(chosen) : null;
       await store({ alt: values.text("alt"), image });
       return { successMessage: t("picture.saved") };
     },

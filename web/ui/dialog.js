@@ -21,7 +21,7 @@ import { rerender } from "./render.js";
  * @property {string} title
  * @property {() => Content} render
  * @property {boolean} isWide
- * @property {() => void} onClosed
+ * @property {(() => void)[]} onClosed The functions to call when it has closed.
  * @property {boolean} [isClosing]
  */
 
@@ -75,7 +75,7 @@ function removeTopDialog() {
   elementAt(stack.length - 1)?.close();
   const dialog = stack.pop();
   rerender();
-  dialog?.onClosed();
+  for (const listener of dialog?.onClosed ?? []) listener();
 }
 
 /** Goes back by one entry at a time, since a browser drops calls of `history.back()` that overlap. */
@@ -145,10 +145,10 @@ export function openDialog(title, renderContent, { isWide = false } = {}) {
   /** @type {T | undefined} */
   let result;
   /** @type {Dialog} */
-  const dialog = { title, render: () => renderContent(close), isWide, onClosed() {} };
+  const dialog = { title, render: () => renderContent(close), isWide, onClosed: [] };
   /** @type {Promise<T | undefined>} */
   const closed = new Promise((resolve) => {
-    dialog.onClosed = () => resolve(result);
+    dialog.onClosed.push(() => resolve(result));
   });
 
   /**

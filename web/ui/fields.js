@@ -1,10 +1,14 @@
-/** A form's fields, their values and their errors. */
+/** A form's fields and their errors. The controls show what the form's state holds, and write the user's input to it. */
 
 import { t } from "../texts/common/index.js";
 /** @import { Content } from "../types.js" */
 import { formatDay } from "../texts/formats.js";
 import { ValidationError } from "./errors.js";
-import { html, nothing, repeat } from "./html.js";
+import { FormState } from "./form_state.js";
+import { html, live, noChange, nothing, repeat } from "./html.js";
+import { rerender } from "./render.js";
+
+/** @typedef {import("./values.js").Values} Values */
 
 /**
  * @typedef {object} FieldOptions
@@ -14,7 +18,13 @@ import { html, nothing, repeat } from "./html.js";
  * @property {string[]} [apiNames] The API's names for the field, where they are not the field's own.
  */
 /** @typedef {{value: string, label: Content, hint?: Content}} Choice */
-/** @typedef {{value?: string | number | null | undefined, onChange?: (value: string) => void}} ValueOptions */
+/**
+ * @typedef {object} ValueOptions
+ * @property {string | number | null | undefined} [value] What the field holds until the user edits it.
+ * @property {(value: string) => void} [onChange] For an effect, such as a request. The form renders again by itself.
+ */
+/** @typedef {{maxLength?: number, min?: string | number, max?: string | number, maxItems?: number, items?: Limits}} Limits */
+/** @typedef {Event & {target: HTMLInputElement}} ControlEvent */
 
 /** @typedef {[name: string, label: string, options: FieldOptions & ValueOptions]} TimeField */
 
@@ -25,27 +35,108 @@ let formCount = 0;
  */
 const msOf = (time) => Date.parse(`1970-01-01T${time}Z`);
 
-/** @param {ValueOptions["onChange"]} onChange */
-const valueListener = (onChange) => (/** @type {Event & {target: HTMLInputElement}} */ event) =>
-  onChange?.(event.target.value);
-
 /**
- * Renders each choice in an element of its own. The browser keeps what the user has chosen in the element, so if elements
- * were reused by position, a change to the list would move the user's choice to another value.
+ * Renders each choice in an element of its own, so that the focus stays on its choice when the list changes.
  * @param {Choice[]} choices
  * @param {(choice: Choice, index: number) => Content} renderChoice
  */
 const renderByValue = (choices, renderChoice) => repeat(choices, ({ value }) => value, renderChoice);
 
+/** @type {(choices: Choice[], wanted: unknown) => string | undefined} */
+const findChoice = (choices, wanted) => choices.find(({ value }) => value === wanted)?.value;
+
 /** Each method renders a field. Name a field as the API does, and its errors find it. */
 export class Fields {
   #prefix = `form-${++formCount}`;
-  /** @type {Map<string, FieldOptions & {label: Content}>} */
+  /** @type {Map<string, FieldOptions & {label: Content, choices?: Choice[]}>} */
   declared = new Map();
   /** @type {Map<string, Content>} */
   errors = new Map();
   /** The last whole start time that was entered in `hours`. */
   #start = "";
+  #state;
+  #limits;
+
+  /**
+   * @param {FormState} state Fields that belong to no form, such as a list's filters, have a state of their own.
+   * @param {Record<string, Limits>} limits The API's limits, by the field's name.
+   */
+  constructor(state = new FormState(), limits = {}) {
+    this.#state = state;
+    this.#limits = limits;
+  }
+
+  /** What the fields hold. A field has a value from the first time that it is rendered, and keeps it while it is hidden. */
+  get values() {
+    return this.#state.peek();
+  }
+
+  /**
+   * Changes a field as the user would.
+   * @param {string} name
+   * @param {unknown} value
+   */
+  set(name, value) {
+    this.#state.set(name, value);
+    rerender();
+  }
+
+  /**
+   * A value that no control of this class holds, such as a person who has been picked. Call it in every rendering, and
+   * replace the value with `set` instead of changing it in place.
+   * @template T
+   * @param {string} name
+   * @param {T} defaultValue
+   * @returns {{readonly value: T, set: (value: T) => void}}
+   */
+  state(name, defaultValue) {
+    const state = this.#state;
+    state.show(name, defaultValue);
+    return {
+      get value() {
+        return state.get(name);
+      },
+      set: (value) => this.set(name, value),
+    };
+  }
+
+  /**
+   * Returns a control's listener, which stores what `read` finds and then runs the screen's `effect`.
+   * @param {string} name
+   * @param {(control: HTMLInputElement) => unknown} read
+   * @param {(control: HTMLInputElement) => void} effect
+   */
+  #listener(name, read, effect) {
+    return (/** @type {ControlEvent} */ { target }) => {
+      this.#state.set(name, read(target));
+      effect(target);
+      rerender();
+    };
+  }
+
+  /** @type {(name: string, options: ValueOptions) => (event: ControlEvent) => void} */
+  #textListener = (name, { onChange }) =>
+    this.#listener(
+      name,
+      (control) => (control.type === "file" ? (control.files?.[0] ?? "") : control.value),
+      (control) => onChange?.(control.value),
+    );
+
+  /** @type {(name: string, options: ValueOptions) => string | File} */
+  #showText = (name, { value }) =>
+    this.#state.show(name, value, (text) => (text instanceof File ? text : String(text ?? "")));
+
+  /** Shows at each edited field what somebody else has changed it to. The user's input stays. */
+  showNewerValues() {
+    for (const [name, value] of this.#state.adoptNewerValues()) {
+      const { choices } = this.declared.get(name) ?? {};
+      const labels = choices
+        ?.filter((choice) => [value].flat().includes(choice.value))
+        .map(({ label }) => html`${label}. `);
+      const newer = labels ?? (typeof value === "string" ? value || "–" : nothing);
+      if (this.declared.has(name)) this.errors.set(name, html`${t("form.changed_meanwhile")} ${newer}`);
+    }
+  }
 
   /** @param {string} name */
   idOf = (name) => `${this.#prefix}-${name}`;
@@ -88,10 +179,11 @@ export class Fields {
   }
 
   /**
-   * Declares a field, and returns the pieces that surround its control. For fields that a screen renders itself.
+   * Declares a field, and returns the pieces that surround its control. A screen that renders the control itself keeps
+   * its value in `state`.
    * @param {string} name
    * @param {Content} label
-   * @param {FieldOptions} options
+   * @param {FieldOptions & {choices?: Choice[]}} options
    */
   declare(name, label, options) {
     this.declared.set(name, { ...options, label });
@@ -110,18 +202,19 @@ export class Fields {
   /**
    * @param {string} name
    * @param {string} label
-   * @param {FieldOptions & ValueOptions & {type?: string, min?: string | number, max?: string | number, maxLength?: number, autocomplete?: string, inputMode?: string, accept?: string}} options
+   * @param {FieldOptions & ValueOptions & Limits & {type?: string, autocomplete?: string, inputMode?: string, accept?: string}} options
    */
   input(name, label, options = {}) {
-    const { type = "text", value, min, max, maxLength, autocomplete = "off", accept } = options;
+    const { type = "text", min, max, maxLength, autocomplete = "off", accept } = { ...this.#limits[name], ...options };
+    const value = this.#showText(name, options);
     const field = this.declare(name, label, options);
     return html`<div class="ds-field">
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
-      <input class="ds-input" id=${field.id} name=${name} type=${type} value=${value ?? nothing} min=${min ?? nothing}
+      <input class="ds-input" id=${field.id} name=${name} type=${type} .value=${value instanceof File ? noChange : live(value)} min=${min ?? nothing}
         max=${max ?? nothing} maxlength=${maxLength ?? nothing} autocomplete=${autocomplete} accept=${accept ?? nothing}
         inputmode=${options.inputMode ?? nothing}
         ?required=${!options.isOptional} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}
-        @input=${valueListener(options.onChange)}>
+        @input=${this.#textListener(name, options)}>
       ${field.error}</div>`;
   }
 
@@ -133,14 +226,13 @@ export class Fields {
   hours([name, label, options], [endName, endLabel, endOptions]) {
     /** @param {string} start */
     const onChange = (start) => {
-      const end = /** @type {HTMLInputElement} */ (document.getElementById(this.idOf(endName)));
       const previousStart = this.#start || String(options.value);
-      const newEndMs = msOf(end.value) + msOf(start) - msOf(previousStart);
+      const newEndMs = msOf(this.#state.get(endName)) + msOf(start) - msOf(previousStart);
       // The field is empty while a time is half typed.
       this.#start = start || previousStart;
-      if (!Number.isNaN(newEndMs)) end.value = new Date(newEndMs).toISOString().slice(11, 16);
+      if (!Number.isNaN(newEndMs)) this.#state.set(endName, new Date(newEndMs).toISOString().slice(11, 16));
       options.onChange?.(start);
-      endOptions.onChange?.(end.value);
+      endOptions.onChange?.(this.#state.get(endName));
     };
     return html`<div class="columns">
       ${this.input(name, label, { ...options, type: "time", onChange })}
@@ -156,7 +248,7 @@ export class Fields {
    */
   partialDate(name, label, options = {}) {
     const texts = { hint: t("form.partial_date"), errorMessage: t("form.partial_date_invalid") };
-    return this.input(name, label, { isOptional: true, maxLength: 10, ...texts, ...options });
+    return this.input(name, label, { isOptional: true, maxLength: "1998-05-23".length, ...texts, ...options });
   }
 
   /**
@@ -165,12 +257,13 @@ export class Fields {
    * @param {FieldOptions & ValueOptions & {maxLength?: number, rows?: number}} options
    */
   textarea(name, label, options = {}) {
+    const { maxLength } = { ...this.#limits[name], ...options };
     const field = this.declare(name, label, options);
     return html`<div class="ds-field">
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
-      <textarea class="ds-input" id=${field.id} name=${name} rows=${options.rows ?? 3} .defaultValue=${options.value ?? ""}
-        maxlength=${options.maxLength ?? nothing} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
-        aria-describedby=${field.describedBy} @input=${valueListener(options.onChange)}></textarea>
+      <textarea class="ds-input" id=${field.id} name=${name} rows=${options.rows ?? 3} .value=${live(this.#showText(name, options))}
+        maxlength=${maxLength ?? nothing} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
+        aria-describedby=${field.describedBy} @input=${this.#textListener(name, options)}></textarea>
       ${field.error}</div>`;
   }
 
@@ -181,12 +274,15 @@ export class Fields {
    * @param {FieldOptions & ValueOptions} options
    */
   select(name, label, choices, options = {}) {
-    const field = this.declare(name, label, options);
+    const field = this.declare(name, label, { ...options, choices });
+    const restrict = (/** @type {unknown} */ wanted) =>
+      findChoice(choices, wanted) ?? findChoice(choices, options.value) ?? choices[0]?.value;
+    const chosen = this.#state.show(name, options.value, restrict);
     return html`<div class="ds-field">
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
       <select class="ds-input" id=${field.id} name=${name} ?required=${!options.isOptional} aria-invalid=${field.isInvalid}
-        aria-describedby=${field.describedBy} @change=${valueListener(options.onChange)}>
-        ${renderByValue(choices, ({ value, label }) => html`<option value=${value} ?selected=${value === options.value}>${label}</option>`)}
+        aria-describedby=${field.describedBy} @change=${this.#textListener(name, options)}>
+        ${renderByValue(choices, ({ value, label }) => html`<option value=${value} .selected=${live(value === chosen)}>${label}</option>`)}
       </select>
       ${field.error}</div>`;
   }
@@ -199,14 +295,29 @@ export class Fields {
    * @param {FieldOptions & ValueOptions & {values?: string[]}} options
    */
   choices(name, label, choices, options = {}) {
-    const field = this.declare(name, label, options);
-    const checked = options.values ?? [options.value];
+    const field = this.declare(name, label, { ...options, choices });
+    const allValues = choices.map(({ value }) => value);
+    /** @type {string[]} */
+    const checked = options.values
+      ? this.#state.show(name, options.values, (wanted) => allValues.filter((value) => wanted.includes(value)))
+      : [
+          this.#state.show(
+            name,
+            options.value,
+            (wanted) => findChoice(choices, wanted) ?? findChoice(choices, options.value) ?? null,
+          ),
+        ];
+    const read = (/** @type {HTMLInputElement} */ control) => {
+      if (!options.values) return control.value;
+      return control.checked ? [...checked, control.value] : checked.filter((value) => value !== control.value);
+    };
+    const listener = this.#listener(name, read, (control) => options.onChange?.(control.value));
     const inputs = renderByValue(choices, ({ value, label, hint }, index) => {
       const id = index ? `${field.id}-${index}` : field.id;
       return html`<div class="ds-field">
         <input class="ds-input" id=${id} name=${name} type=${options.values ? "checkbox" : "radio"} value=${value}
-          ?checked=${checked.includes(value)} ?required=${!options.values && !options.isOptional}
-          @change=${valueListener(options.onChange)}>
+          .checked=${live(checked.includes(value))} ?required=${!options.values && !options.isOptional}
+          @change=${listener}>
         <label class="ds-label" for=${id}>${label}${hint ? html`<small class="detail">${hint}</small>` : nothing}</label></div>`;
     });
     return html`<fieldset class="choices" aria-describedby=${field.describedBy}>
@@ -220,38 +331,17 @@ export class Fields {
    */
   checkbox(name, label, options = {}) {
     const field = this.declare(name, label, options);
-    const onChange = (/** @type {Event & {target: HTMLInputElement}} */ event) =>
-      options.onChange?.(event.target.checked);
+    const isChecked = this.#state.show(name, options.value, Boolean);
+    const listener = this.#listener(
+      name,
+      (control) => control.checked,
+      (control) => options.onChange?.(control.checked),
+    );
     return html`<div class="ds-field">
-      <input class="ds-input" id=${field.id} name=${name} type="checkbox" ?checked=${options.value} @change=${onChange}
+      <input class="ds-input" id=${field.id} name=${name} type="checkbox" .checked=${live(isChecked)} @change=${listener}
         ?required=${options.isRequired} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}>
       <label class="ds-label" for=${field.id}>${label}</label>${field.hint}${field.error}</div>`;
   }
-}
-
-/** What a form holds when it is sent. Texts are trimmed. */
-export class Values {
-  /** @param {HTMLFormElement} form */
-  constructor(form) {
-    this.data = new FormData(form);
-  }
-
-  /** @param {string} name */
-  text = (name) => String(this.data.get(name) ?? "").trim();
-  /**
-   * Null for an empty field.
-   * @param {string} name
-   */
-  optional = (name) => this.text(name) || null;
-  /**
-   * 0 for an empty field.
-   * @param {string} name
-   */
-  number = (name) => Number(this.text(name));
-  /** @param {string} name */
-  isChecked = (name) => this.data.has(name);
-  /** @param {string} name */
-  all = (name) => this.data.getAll(name).map(String);
 }
 
 /**

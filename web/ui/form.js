@@ -1,36 +1,45 @@
 /**
- * The form. It shows the browser's and the API's errors at their fields, and keeps its input when it is rejected.
- * From the first input until it is saved, leaving its page or closing its dialog asks first.
+ * The form. It owns its values and the ids of what it creates, shows the browser's and the API's errors at their fields,
+ * and keeps its input when it is rejected. While it has unsaved input, leaving its page or closing its dialog asks first.
+ * `submission.js` decides what a press on its button sends.
  */
 
 /** @import { Content } from "../types.js" */
 /** @import { ErrorFormatter } from "./errors.js" */
-/** @import { MutationResult } from "./mutation.js" */
+/** @import { Limits } from "./fields.js" */
+/** @import { Actions } from "./submission.js" */
+import { settleAttempts } from "../api/attempts.js";
 import { ApiError, hasErrorCode, ServiceUnavailableError } from "../api/requests.js";
-import { noteInput, setUnsaved } from "../api/unsaved.js";
+import { setUnsaved } from "../api/unsaved.js";
 import { t } from "../texts/common/index.js";
-import { openDialog } from "./dialog.js";
+import { openDialog, topDialog } from "./dialog.js";
 import { CancelledError, describeFailedChange, ValidationError } from "./errors.js";
-import { checkFields, Fields, Values } from "./fields.js";
+import { checkFields, Fields } from "./fields.js";
+import { FormState } from "./form_state.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
-import { refetchAndShowToast, showErrorToast } from "./mutation.js";
+import { showResult } from "./mutation.js";
 import { rerender } from "./render.js";
 import { refetchAll } from "./resource.js";
+import { Submission } from "./submission.js";
+import { forgetEarlierNote, showErrorToast } from "./toast.js";
 
 /**
- * @typedef {object} FormOptions
+ * @typedef {object} Presentation
  * @property {(fields: Fields) => Content} fields
- * @property {(values: Values) => Promise<MutationResult | void>} save Can throw ValidationError or CancelledError, as well as the API's errors.
+ * @property {Record<string, Limits>} [limits] The limits of a request's fields, from `api/limits/`.
  * @property {string | (() => string)} [submitLabel] The button's text, or a function if the text follows a choice in the form.
  * @property {string} [cancelLabel] The text of the button that closes the dialog, where "Cancel" would be ambiguous.
  * @property {Content} [secondary] Another button, beside the one that saves.
  * @property {ErrorFormatter} [formatError]
  */
+/** @typedef {Presentation & Actions} FormOptions */
 
 /** Create a form once for a screen, and call `render` each time that the screen is rendered. */
 export class Form {
-  #fields = new Fields();
+  #state = new FormState();
+  #fields;
+  #submission;
   /**
    * An error that belongs to no field.
    * @type {Content}
@@ -38,22 +47,30 @@ export class Form {
   #problem = null;
   #isBusy = false;
   #wasSubmitted = false;
-  /** Whether an attempt got no response. It may have been saved. */
-  #wasUnanswered = false;
 
   /** @param {FormOptions} options */
   constructor(options) {
     this.options = options;
+    this.#fields = new Fields(this.#state, options.limits);
+    this.#submission = new Submission(this.#state, options);
+    // The user may be about to enter again what a closed form has stored without an answer, so find out and tell her.
+    settleAttempts();
+  }
+
+  /** What the fields that are shown hold. */
+  get values() {
+    return this.#state.snapshot();
   }
 
   /**
    * @param {() => Promise<unknown>} [close] Closes the dialog that holds the form.
    */
   render(close) {
+    this.#state.beginRendering();
     const fields = this.options.fields(this.#fields);
     const { submitLabel = t("action.save"), cancelLabel = t("action.cancel") } = this.options;
     return html`
-      <form class="stack" novalidate @input=${noteInput}
+      <form class="stack" novalidate ?data-unsaved=${this.#submission.hasUnsentInput}
         @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
         ${this.#renderSummary()} ${fields}
         <div class="buttons">
@@ -90,21 +107,28 @@ export class Form {
     event.preventDefault();
     if (this.#isBusy) return;
     const form = /** @type {HTMLFormElement} */ (event.target);
+    if (close && !this.#wasSubmitted) topDialog()?.onClosed.push(() => this.#onClosed());
     this.#isBusy = true;
     this.#wasSubmitted = true;
     try {
       checkFields(form);
+      forgetEarlierNote();
       this.#clearErrors();
-      const result = await this.options.save(new Values(form));
-      this.#wasUnanswered = false;
-      setUnsaved(form, false);
-      await close?.();
-      await refetchAndShowToast(result);
+      const result = await this.#submission.send();
+      rerender();
+      // A form that leads to another page stays open until then, so that the page behind it cannot be used.
+      if (!result?.goTo) await close?.();
+      await showResult(result);
+      this.#state.forgetSavedEdits();
     } catch (error) {
-      this.#handleFailure(error, form, Boolean(close));
+      await this.#handleFailure(error, form, Boolean(close));
     }
     this.#isBusy = false;
     rerender();
+  }
+
+  #onClosed() {
+    if (!this.#isBusy) this.#submission.abandon();
   }
 
   /**
@@ -112,17 +136,22 @@ export class Form {
    * @param {HTMLFormElement} form
    * @param {boolean} isInDialog
    */
-  #handleFailure(error, form, isInDialog) {
+  async #handleFailure(error, form, isInDialog) {
+    const isStale = hasErrorCode(error, "stale_revision");
+    if (isStale) await refetchAll();
     if (error instanceof CancelledError) this.#clearErrors();
     else this.#showError(error);
+    if (isStale) this.#fields.showNewerValues();
     /** @type {HTMLElement | null} */ (form.querySelector(".ds-error-summary"))?.focus();
     // The user may have closed the dialog while it was saving.
-    if (!form.isConnected) showErrorToast(this.#problem ?? t("form.not_saved"));
-    this.#wasUnanswered ||= error instanceof ServiceUnavailableError && !error.isRateLimited;
+    if (!form.isConnected) {
+      showErrorToast(this.#problem ?? t("form.not_saved"));
+      this.#submission.abandon();
+    }
     // The page behind the dialog may be out of date. Without a session, reloading would only empty the form's choices.
     const isRefused =
       error instanceof ApiError && !hasErrorCode(error, "invalid", "unauthorized", "confirmation_needed");
-    if (isInDialog && (error instanceof ServiceUnavailableError || isRefused)) refetchAll();
+    if (isInDialog && !isStale && (error instanceof ServiceUnavailableError || isRefused)) refetchAll();
   }
 
   #clearErrors() {
@@ -149,9 +178,6 @@ export class Form {
     }
     if (!(error instanceof ApiError)) return describeFailedChange(error);
     const explanation = this.options.formatError?.(error);
-    // If an attempt without a response was saved after all, the next attempt conflicts with it.
-    const isConflict = hasErrorCode(error, "id_in_use", "token_in_use", "stale_revision");
-    if (this.#wasUnanswered && isConflict) return t("form.already_saved");
     if (error.code === "invalid" && !explanation) {
       const isPlaced = this.#fields.setApiErrors(error.errors);
       if (isPlaced) return null;

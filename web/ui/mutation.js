@@ -1,179 +1,219 @@
 /**
- * The toast that says what a change did, and offers to undo it. There is one toast at a time.
- *
- * `runMutation` runs a button's change, and shows "Waiting" if it is slow. `refetchAndShowToast` then reloads the screen's
- * data, shows "Updating" if that is slow, and finally shows the result. A form saves by itself, and calls only
- * `refetchAndShowToast`.
+ * Runs the actions of buttons and undos, and shows the result of any action. An action sends at most one write to each
+ * service, so it is stored whole or not at all. `secondStep` is for an action that needs two services.
  */
 
-import { forgetUnsaved } from "../api/unsaved.js";
+/** @import { Content } from "../types.js" */
+/** @import { Question } from "./dialog.js" */
+/** @import { ErrorFormatter } from "./errors.js" */
+import { Attempt, PressedAgain } from "../api/attempts.js";
 import { t } from "../texts/common/index.js";
-import { confirm, isOpen, topDialog } from "./dialog.js";
+import { confirm, topDialog } from "./dialog.js";
 import { describeFailedChange } from "./errors.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
-/** @import { Content } from "../types.js" */
-/** @import { Dialog, Question } from "./dialog.js" */
-/** @import { ErrorFormatter } from "./errors.js" */
-import { rerender } from "./render.js";
 import { refetchAll, refetchChanged } from "./resource.js";
+import * as toast from "./toast.js";
+
+export { navigateWithToast, showErrorToast } from "./toast.js";
 
 /**
- * What a change did, and how to take it back. `href` is the page of what it made, and `next` a button for the next step.
- * A paged list returns to its first page after a change, unless `rowId` names the changed row. Then it keeps the pages
- * before that row as they are, so don't give it if they can change too, for example when a renamed row sorts earlier.
- * `undone` replaces the usual confirmation of an undo, if the user must know more.
- * @typedef {{successMessage: string, href?: string, next?: Content, rowId?: string, undo?: () => Promise<unknown>, undone?: string}} MutationResult
+ * What an action did, and how to take it back.
+ * @typedef {object} MutationResult
+ * @property {string} successMessage
+ * @property {string} [goTo] A page to open, which shows the message. The message must then not name a person.
+ * @property {string} [href] The page of what the action made, for a link in the toast.
+ * @property {Content} [next] A button for the next step.
+ * @property {string} [rowId] A paged list returns to its first page after a change, unless this names the changed row.
+ *   Then it keeps the pages before that row as they are, so don't give it if they can change too, for example when a
+ *   renamed row sorts earlier.
+ * @property {() => Promise<unknown>} [undo]
+ * @property {string} [undone] Replaces the usual confirmation of an undo, if the user must know more.
+ * @property {any} [stored] What a form's `change` needs to know about the stored attempt, such as a revision.
+ * @property {boolean} [isIncomplete] Whether the message says that a part of what the user asked for was not done.
  */
+/** @typedef {() => Promise<MutationResult | void>} Action */
 
-/** The key under which `navigateWithToast` stores a toast for the next page. */
-const CARRIED_TOAST_KEY = "toast";
 const SLOW_CHANGE_MS = 1500;
 const SLOW_RELOAD_MS = 300;
-
-const FAILURE_COLOUR = "danger";
-
-/**
- * The toast that is shown.
- * @type {{text: Content, next?: Content, undo?: MutationResult["undo"], undone?: string, rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null}
- */
-let current = sessionStorage.getItem(CARRIED_TOAST_KEY) ? { text: sessionStorage.getItem(CARRIED_TOAST_KEY) } : null;
-sessionStorage.removeItem(CARRIED_TOAST_KEY);
-/** Whether `runMutation` is running a change. */
-let isBusy = false;
-/**
- * The dialog in which the change was made. It shows the toast, since the page behind it cannot be used.
- * @type {Dialog | undefined}
- */
-let originDialog;
 
 /**
  * Loads the screen's data again, and shows what was done.
  * @param {MutationResult | void} result
  */
-export async function refetchAndShowToast(result) {
-  // The last change's undo must not stand beside this change's result.
-  current = null;
-  originDialog = topDialog();
+export async function showResult(result) {
+  if (result?.goTo) return toast.navigateWithToast(result.goTo, result.successMessage);
+  // The last action's undo must not stand beside this action's result.
+  toast.forgetToast();
+  const dialog = topDialog();
+  // Without a word, the old data would suggest that the action had failed.
+  const showUpdating = () => toast.showToastIfNone({ text: t("action.updating"), isUpdating: true });
   const slow = result ? setTimeout(showUpdating, SLOW_RELOAD_MS) : undefined;
   await refetchChanged(result?.rowId);
   clearTimeout(slow);
-  const link = result?.href ? html` <a href=${result.href}>${t("action.open")}</a>` : nothing;
-  current = result
-    ? {
-        text: html`${result.successMessage}${link}`,
-        next: result.next,
-        undo: result.undo,
-        undone: result.undone,
-        rowId: result.rowId,
-      }
-    : null;
-  rerender();
-  restoreFocus();
-}
-
-/** @param {Content} text */
-export function showErrorToast(text) {
-  current = { text, colour: FAILURE_COLOUR };
-  originDialog = topDialog();
-  rerender();
-}
-
-/** The button that had the focus may have left, with its row or its toast. */
-function restoreFocus() {
-  if (document.activeElement !== document.body) return;
-  /** @type {HTMLElement | null} */
-  const next = document.querySelector(".toast button") ?? document.querySelector("main");
-  next?.focus({ preventScroll: true });
-}
-
-/** Says that the data is being reloaded. Otherwise the old data would suggest that the change had failed. */
-function showUpdating() {
-  current ??= { text: t("action.updating"), isUpdating: true };
-  rerender();
-}
-
-function showWaiting() {
-  current = { text: t("action.waiting"), colour: "info" };
-  originDialog = topDialog();
-  rerender();
+  toast.showToast(result ? toastOf(result) : null, dialog);
+  toast.restoreFocus();
 }
 
 /**
- * Runs the change that a button asks for, and reports its result or its failure. A second tap meanwhile is ignored.
- * @param {() => Promise<MutationResult | void>} change
- * @param {ErrorFormatter} [formatError]
+ * @param {MutationResult} result
+ * @returns {toast.Toast}
  */
-export async function runMutation(change, formatError) {
-  if (isBusy) return;
-  isBusy = true;
-  document.body.classList.add("busy");
-  const slow = setTimeout(showWaiting, SLOW_CHANGE_MS);
-  const [result] = await Promise.allSettled([Promise.resolve().then(change)]);
-  // Stop being busy before the reload. Its parts appear one by one, and a tap on one of their buttons must not be ignored.
-  clearTimeout(slow);
-  isBusy = false;
-  document.body.classList.remove("busy");
-  if (result.status === "fulfilled") return refetchAndShowToast(result.value);
-  showErrorToast(describeFailedChange(result.reason, formatError));
-  // The change may have failed because the page was out of date.
+function toastOf(result) {
+  const link = result.href ? html` <a href=${result.href}>${t("action.open")}</a>` : nothing;
+  return {
+    text: html`${result.successMessage}${link}`,
+    buttons: html`${result.next ?? nothing} ${renderUndo(result)}`,
+    colour: result.isIncomplete ? "warning" : undefined,
+  };
+}
+
+/** @type {(result: MutationResult) => Content} */
+function renderUndo(result) {
+  const { undo, rowId, undone = t("action.undone") } = result;
+  if (!undo) return nothing;
+  const action = async () => {
+    await undo();
+    return { successMessage: undone, rowId };
+  };
+  // If the undo fails, its button stays, so that it can be tried again.
+  const run = () => enqueue(() => runAndReport(buttonAttempt(action), { buttonOnFailure: renderUndo(result) }));
+  return button(t("action.undo"), run, { icon: "undo-2" });
+}
+
+/**
+ * Tells the user what became of an attempt that had got no answer, when something else has settled it.
+ * @param {PromiseSettledResult<MutationResult | void>} outcome
+ */
+export function reportSettled(outcome) {
+  if (outcome.status === "rejected") {
+    toast.showEarlierNote(t("action.earlier_not_saved"), describeFailedChange(outcome.reason));
+    return;
+  }
+  const { successMessage = "", next = nothing } = outcome.value ?? {};
+  toast.showEarlierNote(t("action.earlier_saved"), html`${successMessage} ${next}`);
   refetchAll();
 }
 
 /**
- * As `runMutation`, for a change that cannot be undone: it asks first.
- * @param {Question} question
- * @param {Parameters<typeof runMutation>} change
+ * Says that an attempt got no answer, with a button that repeats it.
+ * @param {Attempt<MutationResult | void>} attempt
  */
-export async function confirmAndMutate(question, ...change) {
-  if (await confirm(question)) await runMutation(...change);
+export const offerToRepeat = (attempt) => toast.showErrorToast(t("error.not_saved"), renderRepeat(attempt));
+
+/** @type {(attempt: Attempt<MutationResult | void>, formatError?: ErrorFormatter) => Content} */
+const renderRepeat = (attempt, formatError) =>
+  button(t("action.retry"), () => enqueue(() => runAndReport(attempt, { formatError })));
+
+/** @param {Action} action */
+const buttonAttempt = (action) => new Attempt(action, { isButton: true, onSettled: reportSettled });
+
+/**
+ * Runs a button's attempt, or the earlier one that it turns out to repeat. Returns the attempt that ran, and its outcome.
+ * @param {Attempt<MutationResult | void>} attempt
+ * @returns {Promise<{attempt: Attempt<MutationResult | void>, outcome: PromiseSettledResult<MutationResult | void>}>}
+ */
+async function proceed(attempt) {
+  const [outcome] = await Promise.allSettled([attempt.proceed()]);
+  if (outcome.status === "rejected" && outcome.reason instanceof PressedAgain) return proceed(outcome.reason.earlier);
+  return { attempt, outcome };
 }
 
 /**
- * Opens another screen, and shows a toast there. The text is stored briefly, so it must not name a person.
- * @param {string} url
- * @param {string} successMessage
- * @returns {Promise<never>}
+ * The control that was clicked last, or null if something has been chosen or typed since.
+ * @type {Element | null}
  */
-export function navigateWithToast(url, successMessage) {
-  sessionStorage.setItem(CARRIED_TOAST_KEY, successMessage);
-  forgetUnsaved();
-  location.assign(url);
-  return new Promise(() => {});
-}
+let pressed = null;
+addEventListener(
+  "click",
+  ({ target }) => (pressed = target instanceof Element ? target.closest("button, input") : null),
+  true,
+);
+addEventListener("change", () => (pressed = null), true);
 
-/** @param {() => Promise<unknown>} undo */
-async function runUndo(undo) {
-  const { rowId, undone = t("action.undone") } = current ?? {};
-  await runMutation(async () => {
-    await undo();
-    return { successMessage: undone, rowId };
+/**
+ * The controls whose actions are running or waiting, in order. The page is busy while there are any.
+ * @type {(Element | null)[]}
+ */
+const busyControls = [];
+/** Resolves when the latest action has shown its result. */
+let queue = Promise.resolve();
+
+/**
+ * Runs buttons' actions one after the other. A second tap on a control that is still busy is ignored.
+ * @param {() => Promise<void>} run
+ */
+function enqueue(run) {
+  if (pressed && busyControls.includes(pressed)) return Promise.resolve();
+  const hasToWait = busyControls.length > 0;
+  busyControls.push(pressed);
+  document.body.classList.add("busy");
+  const turn = queue.then(() => {
+    // The user has not had time to read the outcome of the action that this one waited for.
+    if (hasToWait) toast.keepFailureAsNote();
+    else toast.forgetEarlierNote();
+    return run();
   });
-  // If the undo failed, the toast now says so. Keep the button, so that it can be tried again.
-  if (current?.colour === FAILURE_COLOUR) current = { ...current, undo, undone, rowId };
-  rerender();
-  restoreFocus();
-}
-
-function dismiss() {
-  current = null;
-  rerender();
-  restoreFocus();
+  queue = turn.catch((error) => reportError(error));
+  return queue;
 }
 
 /**
- * Renders the toast in the dialog in which the change was made, or on the page if that dialog has closed.
- * @param {Dialog} [dialog] The dialog that is being rendered, or undefined for the page.
+ * @param {Attempt<MutationResult | void>} newAttempt
+ * @param {{formatError?: ErrorFormatter, buttonOnFailure?: Content}} options
  */
-export function renderToast(dialog) {
-  const owner = isOpen(originDialog) ? originDialog : undefined;
-  if (dialog !== owner) return nothing;
-  const { text, next, undo, isUpdating, colour = "success" } = current ?? {};
-  return html`
-    <div class="toast ${isUpdating ? "updating" : ""}" role="status" data-color=${colour}>
-      ${text ? html`<p>${text}</p>` : nothing}
-      ${next ?? nothing}
-      ${undo ? button(t("action.undo"), () => runUndo(undo), { icon: "undo-2" }) : nothing}
-      ${text && !isUpdating ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
-    </div>`;
+async function runAndReport(newAttempt, { formatError, buttonOnFailure }) {
+  const slow = setTimeout(() => toast.showToast({ text: t("action.waiting"), colour: "info" }), SLOW_CHANGE_MS);
+  const { attempt, outcome } = await proceed(newAttempt);
+  clearTimeout(slow);
+  // Stop being busy before the reload. Its parts appear one by one, and a tap on one of their buttons must not be ignored.
+  busyControls.shift();
+  document.body.classList.toggle("busy", busyControls.length > 0);
+  if (outcome.status === "fulfilled") return showResult(outcome.value);
+  const repeat = attempt.isPaused ? renderRepeat(attempt, formatError) : nothing;
+  toast.showErrorToast(describeFailedChange(outcome.reason, formatError), buttonOnFailure ?? repeat);
+  toast.restoreFocus();
+  // The action may have failed because the page was out of date.
+  refetchAll();
+}
+
+/**
+ * Runs the action that a button asks for, and reports its result or its failure.
+ * @param {Action} action
+ * @param {ErrorFormatter} [formatError]
+ */
+export const runMutation = (action, formatError) => enqueue(() => runAndReport(buttonAttempt(action), { formatError }));
+
+/**
+ * As `runMutation`, for an action that cannot be undone: it asks first.
+ * @param {Question} question
+ * @param {Parameters<typeof runMutation>} action
+ */
+export async function confirmAndMutate(question, ...action) {
+  if (await confirm(question)) await runMutation(...action);
+}
+
+/**
+ * Ends an action with a write to another service. The action's first write is stored by now, so this never throws. If
+ * the step fails, the result says what is still to do and why, with a button that runs only this step again.
+ * @template T
+ * @param {() => Promise<T>} step
+ * @param {object} options
+ * @param {MutationResult | ((answer: T) => MutationResult | Promise<MutationResult>)} options.done
+ * @param {string} options.stillToDo Says what is stored, and what is not.
+ * @param {ErrorFormatter} [options.formatError]
+ * @returns {Promise<MutationResult>}
+ */
+export async function secondStep(step, options) {
+  const { done, stillToDo, formatError } = options;
+  const { outcome } = await proceed(
+    buttonAttempt(async () => {
+      const answer = await step();
+      return typeof done === "function" ? done(answer) : done;
+    }),
+  );
+  if (outcome.status === "fulfilled") return /** @type {MutationResult} */ (outcome.value);
+  const repeat = button(t("action.retry"), () => runMutation(() => secondStep(step, options)));
+  const reason = describeFailedChange(outcome.reason, formatError);
+  return { successMessage: stillToDo, next: html`<p>${reason}</p>${repeat}`, isIncomplete: true };
 }

@@ -1,7 +1,7 @@
 /** Dialogs that find a unit or a person. Each returns the choice, or undefined if it is closed. */
 
 /** @import { Content, Unit } from "../types.js" */
-import { get, post } from "../api/client.js";
+import { get, lookUp } from "../api/client.js";
 import { hasErrorCode } from "../api/requests.js";
 import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
@@ -104,7 +104,7 @@ export function personQuery(text) {
 export async function searchRegister(text, { unit, purpose }) {
   const query = personQuery(text);
   if (!query) return null;
-  const { items } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
+  const { items } = await lookUp("/membership/members/search", { body: { ...query, unit }, purpose });
   return items;
 }
 
@@ -137,7 +137,7 @@ export const pickByName = (title, { unit, purpose, name = "" }) =>
     label: t("picker.name"),
     search: async (text) => {
       if ((text || name).length < 2) return null;
-      const { items } = await post("/membership/member-list/search", { body: { name: text || name, unit }, purpose });
+      const { items } = await lookUp("/membership/member-list/search", { body: { name: text || name, unit }, purpose });
       return items.filter((member) => !member.left_on);
     },
     name: (member) => member.name,

@@ -1,6 +1,6 @@
 /** Who leads an activity, and who takes part in arranging it. */
 
-import { post } from "../../api/client.js";
+import { lookUp } from "../../api/client.js";
 import { t } from "../../texts/common/index.js";
 import { translate } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
@@ -18,7 +18,7 @@ export async function fetchLeaders(activities) {
   const leaders = new Map();
   for (let first = 0; first < activities.length; first += MAX_ACTIVITIES) {
     const body = { activity_ids: activities.slice(first, first + MAX_ACTIVITIES).map(({ id }) => id) };
-    const { items } = await post("/membership/me/activity-leaders/search", { body });
+    const { items } = await lookUp("/membership/me/activity-leaders/search", { body });
     for (const leader of items) leaders.set(leader.activity_id, leader);
   }
   return leaders;

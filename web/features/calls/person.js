@@ -23,7 +23,7 @@ import { formatDay } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, descriptionList, itemList, mailLink, phoneLink } from "../../ui/layout.js";
-import { confirmAndMutate, refetchAndShowToast, runMutation } from "../../ui/mutation.js";
+import { confirmAndMutate, runMutation, showResult } from "../../ui/mutation.js";
 import { rerender } from "../../ui/render.js";
 import { inviteToActivity, inviteToCourse } from "../members/invite.js";
 import { CallForm } from "./call_form.js";
@@ -228,7 +228,7 @@ export async function openPerson(person, { subject: officerId, scopes }) {
   // closed the dialog without trying again, they must learn that the earlier ones were saved.
   if (callForm.isHalfSaved) {
     const successMessage = t("calls.saved_partly", { name: contactName(person) });
-    await refetchAndShowToast({ successMessage, rowId: person.id, undo: callForm.undo });
+    await showResult({ successMessage, rowId: person.id, undo: callForm.undo });
   }
 }
 

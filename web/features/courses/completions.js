@@ -2,7 +2,7 @@
 
 /** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { Session } from "./session_form.js" */
-import { get, getAll, post } from "../../api/client.js";
+import { get, getAll, lookUp, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { t } from "../../texts/app/index.js";
 import { dayOf, today } from "../../texts/formats.js";
@@ -54,7 +54,7 @@ export const pickParticipant = (title) =>
     title,
     label: t("calls.name"),
     search: async (name) =>
-      name.length < 2 ? null : (await post("/membership/member-list/search", { body: { name }, purpose })).items,
+      name.length < 2 ? null : (await lookUp("/membership/member-list/search", { body: { name }, purpose })).items,
     name: (hit) => hit.name,
     description: (hit) => hit.unit_name,
   });

@@ -1,6 +1,6 @@
 /** Training knows only ids. The names come from the register. */
 
-import { post } from "../../api/client.js";
+import { lookUp } from "../../api/client.js";
 import { storedText } from "../../texts/stored/index.js";
 
 export const COURSE_PURPOSES = {
@@ -23,7 +23,7 @@ export async function withNames(rows, purpose, session_id) {
   const names = new Map();
   for (let start = 0; start < ids.length; start += NAMES_PER_REQUEST) {
     const members = ids.slice(start, start + NAMES_PER_REQUEST);
-    const { items } = await post("/membership/names/search", {
+    const { items } = await lookUp("/membership/names/search", {
       body: { members, session_id: session_id ?? null },
       purpose,
     });

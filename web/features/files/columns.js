@@ -1,7 +1,7 @@
 /** The fields in which the user says what each column of a file holds. Every form that reads a table uses them. */
 
 import { t } from "../../texts/app/index.js";
-import { html } from "../../ui/html.js";
+import { html, live } from "../../ui/html.js";
 /** @import { Choice, Fields } from "../../ui/fields.js" */
 import { loadStyles } from "../../ui/render.js";
 
@@ -19,12 +19,16 @@ export function renderColumnFields(fields, columns, known, onChange) {
   const selects = columns.map(({ name, field, examples }, index) => {
     const id = `fields.${index}`;
     const control = fields.declare(id, name, { hint: examples.filter(Boolean).slice(0, 3).join(" · ") || "–" });
-    const change = (/** @type {Event & {target: HTMLSelectElement}} */ event) => onChange?.(index, event.target.value);
+    const chosen = fields.state(id, field ?? "");
+    const change = (/** @type {Event & {target: HTMLSelectElement}} */ { target: { value } }) => {
+      chosen.set(value);
+      onChange?.(index, value);
+    };
     return html`<div class="import-column">
       <label class="ds-label" for=${control.id}>${name}</label>${control.hint}
       <select class="ds-input" id=${control.id} name=${id} aria-invalid=${control.isInvalid} aria-describedby=${control.describedBy}
         @change=${change}>
-        ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === field}>${label}</option>`)}
+        ${choices.map(({ value, label }) => html`<option value=${value} .selected=${live(value === chosen.value)}>${label}</option>`)}
       </select>${control.error}</div>`;
   });
   return html`<div>${selects}</div>`;

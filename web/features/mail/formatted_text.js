@@ -1,6 +1,6 @@
 /** Shows the text and the files of a mailing or an invitation. */
 
-import { post } from "../../api/client.js";
+import { lookUp } from "../../api/client.js";
 import { formatNumber } from "../../texts/formats.js";
 
 const TAG = /^<(\/?)(p|h3|h4|ul|ol|li|strong|em|a|br)\b/;
@@ -27,7 +27,7 @@ function createElement(name, tag) {
  * @param {string} text
  */
 export const formattedText = async (text) =>
-  elementsOf((await post("/mail/mailings/preview", { body: { text } })).html);
+  elementsOf((await lookUp("/mail/mailings/preview", { body: { text } })).html);
 
 /**
  * Pages may not parse markup, so this builds the few elements that mail's HTML can have.

@@ -9,7 +9,7 @@ import { confirm, openDialog } from "../../ui/dialog.js";
 import { describeError, describeFailedChange } from "../../ui/errors.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
-import { refetchAndShowToast, showErrorToast } from "../../ui/mutation.js";
+import { showErrorToast, showResult } from "../../ui/mutation.js";
 import { readableExport } from "./export.js";
 
 /** @typedef {{kind: "member" | "prospect", id: string}} Person */
@@ -35,7 +35,7 @@ async function saveExport(description, fetchData) {
     const text = format === "html" ? await readableExport(data) : JSON.stringify(data, null, 2);
     const type = format === "html" ? "text/html" : "application/json";
     saveFile(new Blob([text], { type }), `${t("rights.file")}-${today()}.${format}`);
-    await refetchAndShowToast({ successMessage: t("rights.exported") });
+    await showResult({ successMessage: t("rights.exported") });
   } catch (error) {
     showErrorToast(
       error instanceof ServiceUnavailableError && !error.isRateLimited ? t("rights.incomplete") : describeError(error),

@@ -10,7 +10,7 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { ErrorFormatter } from "../../ui/errors.js" */
-import { get, post } from "../../api/client.js";
+import { get, lookUp, post } from "../../api/client.js";
 import { hoursOf } from "../../features/activities/times.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
@@ -92,7 +92,7 @@ function renderOffer(offer, host, closeDialog) {
 function openOfferDialog(offer) {
   // The server logs each reading of a member's name, with its purpose, so the list does without the host's name.
   const request = { body: { members: [offer.member_id] }, purpose: storedText("purpose.leader") };
-  const names = createStaticResource(() => post("/membership/names/search", request));
+  const names = createStaticResource(() => lookUp("/membership/names/search", request));
   return openDialog(offer.title, (close) =>
     renderResource(names, ({ items: [host] }) => renderOffer(offer, host, close)),
   );

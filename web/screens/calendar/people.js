@@ -1,6 +1,6 @@
 /** Campaign knows people only by id, so their names come from the register. */
 
-import { get, getAll, post } from "../../api/client.js";
+import { get, getAll, lookUp } from "../../api/client.js";
 import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { t } from "./texts/index.js";
@@ -28,7 +28,7 @@ async function fetchNames(people) {
   for (let first = 0; first < people.length; first += NAMES_PER_REQUEST) {
     const ids = idsOf(people.slice(first, first + NAMES_PER_REQUEST));
     const body = { members: ids.member_ids, prospects: ids.prospect_ids };
-    const { items } = await post("/membership/names/search", { body, purpose: PURPOSE });
+    const { items } = await lookUp("/membership/names/search", { body, purpose: PURPOSE });
     for (const { id, name } of items) names.set(id, name);
   }
   return names;
@@ -86,6 +86,6 @@ export async function fetchRegulars(activity_id) {
  */
 export async function findMembers(name) {
   if (name.length < 2) return null;
-  const { items } = await post("/membership/member-list/search", { body: { name }, purpose: PURPOSE });
+  const { items } = await lookUp("/membership/member-list/search", { body: { name }, purpose: PURPOSE });
   return items.filter((member) => !member.left_on);
 }

@@ -3,7 +3,7 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Table } from "../../ui/table.js" */
 /** @import { Person } from "../../features/calls/cells.js" */
-import { post } from "../../api/client.js";
+import { lookUp } from "../../api/client.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { CALL_PURPOSES } from "../../features/calls/cells.js";
 import { html, nothing } from "../../ui/html.js";
@@ -23,7 +23,7 @@ export class Search {
       const query = personQuery(this.text);
       if (!query) return null;
       try {
-        return await post("/membership/call-list/search", {
+        return await lookUp("/membership/call-list/search", {
           body: { ...query, unit: unit.code },
           purpose: CALL_PURPOSES.search,
         });

@@ -9,7 +9,7 @@
 
 /** @import { Column } from "../../ui/table.js" */
 /** @import { Mailing } from "./results.js" */
-import { get, post } from "../../api/client.js";
+import { get, lookUp, post } from "../../api/client.js";
 import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { html, nothing } from "../../ui/html.js";
@@ -65,7 +65,7 @@ async function fetchMissed(mailing, cursor) {
   const collection = mailing.member_list === "prospects" ? "prospects" : "members";
   const body = { [collection]: recipients.map(({ id }) => id) };
   // The server logs each name that is read, with this purpose.
-  const people = await post("/membership/names/search", { body, purpose: storedText("purpose.missed") });
+  const people = await lookUp("/membership/names/search", { body, purpose: storedText("purpose.missed") });
   const namesById = new Map(people.items.map(({ id, name }) => [id, name]));
   const rows = recipients.map((recipient) => ({
     ...recipient,

@@ -68,12 +68,13 @@ async function sendReport(id, day, values) {
 /** @param {Fields} fields */
 function renderCountField(fields) {
   const errorMessage = t("own_conversations.too_many", { limit: MAX_PER_DAY });
-  const input = () => /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("count")));
+  const addToCount = (/** @type {number} */ step) =>
+    fields.set("count", Math.min(Math.max(Math.round(fields.values.number("count")) + step, 1), MAX_PER_DAY));
   const options = { isIconOnly: true, isRepeatable: true };
   return html`<div class="how-many">
-    ${button(t("own_conversations.fewer"), () => input().stepDown(), { ...options, icon: "minus" })}
+    ${button(t("own_conversations.fewer"), () => addToCount(-1), { ...options, icon: "minus" })}
     ${fields.input("count", t("own_conversations.how_many"), { type: "number", value: 1, min: 1, max: MAX_PER_DAY, errorMessage })}
-    ${button(t("own_conversations.more"), () => input().stepUp(), { ...options, icon: "plus" })}
+    ${button(t("own_conversations.more"), () => addToCount(1), { ...options, icon: "plus" })}
   </div>`;
 }
 

@@ -14,7 +14,7 @@
  */
 
 /** @import { Context } from "../../types.js" */
-import { get, getAll, post } from "../../api/client.js";
+import { get, getAll, lookUp } from "../../api/client.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { hasScope } from "../../api/session.js";
 import { fetchVocabulary, MAIL_LISTS } from "../../features/mail/selection.js";
@@ -216,7 +216,7 @@ export class MemberList {
     const isAllowed = "name" in criteria || this.may("membership:contacts");
     if (!isAllowed) return null;
     try {
-      const { items, truncated } = await post("/membership/member-list/search", {
+      const { items, truncated } = await lookUp("/membership/member-list/search", {
         body: { ...criteria, unit: this.unit.code },
         purpose: MEMBER_PURPOSES.search,
       });

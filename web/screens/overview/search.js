@@ -1,7 +1,7 @@
 /** The way from the overview to a member's page. */
 
 /** @import { Context } from "../../types.js" */
-import { post } from "../../api/client.js";
+import { lookUp } from "../../api/client.js";
 import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
 import { button } from "../../ui/layout.js";
 import { openPicker, personQuery } from "../../ui/pickers.js";
@@ -18,7 +18,7 @@ async function findMember({ session, unit }) {
       const query = personQuery(text);
       if (!query || !("name" in query || hasContacts)) return null;
       const body = { ...query, unit: unit.code };
-      const { items } = await post("/membership/member-list/search", { body, purpose: MEMBER_PURPOSES.search });
+      const { items } = await lookUp("/membership/member-list/search", { body, purpose: MEMBER_PURPOSES.search });
       return items.filter((candidate) => !candidate.left_on);
     },
     name: (hit) => hit.name,

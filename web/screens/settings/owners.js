@@ -1,6 +1,6 @@
 /** The owner of a connection or webhook, who is the chair that last saw its secret. */
 
-import { post } from "../../api/client.js";
+import { lookUp } from "../../api/client.js";
 import { formatInstant } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { html, nothing } from "../../ui/html.js";
@@ -19,7 +19,7 @@ import { t } from "./texts/index.js";
 export async function fetchOwnerNames(owned) {
   const members = [...new Set(owned.flatMap(({ owner_id }) => (owner_id ? [owner_id] : [])))];
   if (!members.length) return new Map();
-  const people = await post("/membership/names/search", { body: { members }, purpose: storedText("purpose.owners") });
+  const people = await lookUp("/membership/names/search", { body: { members }, purpose: storedText("purpose.owners") });
   return new Map(people.items.map(({ id, name }) => [id, name]));
 }
 

@@ -1,6 +1,6 @@
 /** The party's own texts for the messages that Samtal sends, with a preview. */
 
-import { get, post, put, remove } from "../../api/client.js";
+import { get, lookUp, put, remove } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { languageField } from "../../features/members/languages.js";
 import { language as pageLanguage } from "../../texts/language.js";
@@ -99,7 +99,7 @@ class Editor {
   async #updatePreview() {
     const { draft: body, stored } = this;
     const [result] = await Promise.allSettled([
-      post("/mail/templates/{kind}/preview", { ...requestParamsOf(stored), body }).catch(throwTranslated),
+      lookUp("/mail/templates/{kind}/preview", { ...requestParamsOf(stored), body }).catch(throwTranslated),
     ]);
     // Typing replaces the draft, and then a newer preview is on its way.
     if (body !== this.draft) return;

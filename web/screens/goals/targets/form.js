@@ -29,7 +29,7 @@ import { targetsUrl } from "../../../features/goals/target_links.js";
 import { formatNumber, thisYear } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { Form } from "../../../ui/form.js";
-import { html, nothing } from "../../../ui/html.js";
+import { html, live, nothing } from "../../../ui/html.js";
 import { button, card } from "../../../ui/layout.js";
 import { createResource } from "../../../ui/resource.js";
 import { currentUrlWith } from "../../../ui/url.js";
@@ -164,10 +164,11 @@ export class TargetForm {
     const apiName = `goals.${this.#goals.indexOf(goal)}.${column}`;
     const field = fields.declare(name, label, { apiNames: [apiName] });
     // `toField` turns a share into per cent, so 0.75 is shown as 75.
-    const value = toField(goal, initialValue(goal, column)) ?? "";
+    const text = fields.state(name, String(toField(goal, initialValue(goal, column)) ?? ""));
+    const onInput = (/** @type {Event & {target: HTMLInputElement}} */ event) => text.set(event.target.value);
     const placeholder = toField(goal, goal[column]) ?? nothing;
     return html`<input class="ds-input part" id=${field.id} name=${name} type="number" min="0" max=${maxOf(goal)}
-      autocomplete="off" .value=${String(value)}
+      autocomplete="off" .value=${live(text.value)} @input=${onInput}
       placeholder=${placeholder} aria-label=${label} aria-invalid=${field.isInvalid}
       aria-describedby=${field.describedBy}>${field.error}`;
   }

@@ -57,7 +57,7 @@ export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
     save: async (values) => {
       const body = {
         // A sheet's name can end with a space, so compare with the untrimmed value.
-        sheet: sheets.find((name) => name === values.data.get("sheet")) ?? null,
+        sheet: sheets.find((name) => name === values.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
         encoding: ENCODINGS.find((name) => name === values.text("encoding")) ?? null,
       };

@@ -36,7 +36,7 @@ export function renderCoverageFields(upload, fields) {
  * @param {Import} upload
  * @param {Values} values
  */
-export const readCoverageFields = (upload, { data }) => ({
-  is_complete: upload.missing ? data.has("is_complete") : null,
-  is_year_checked: data.has("is_year_checked"),
+export const readCoverageFields = (upload, values) => ({
+  is_complete: upload.missing ? values.isChecked("is_complete") : null,
+  is_year_checked: values.isChecked("is_year_checked"),
 });

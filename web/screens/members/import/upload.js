@@ -99,8 +99,8 @@ function uploadForm(target) {
     fields: (fields) => html`
       ${IS_DEMO ? html`<p>${t("import.demo")}</p>` : fields.input("file", t("import.file"), options)}
       ${progress === null ? nothing : renderProgressBar(t("import.upload"), progress)}`,
-    save: async ({ data }) => {
-      const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : data.get("file");
+    save: async (values) => {
+      const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : values.get("file");
       if (file instanceof File) await uploadAndOpen(file, target, showProgress).finally(() => showProgress(null));
     },
   });

@@ -19,8 +19,8 @@ function recordOptOut(id) {
     submitLabel: t("person.opt_out"),
     fields: (fields) => html`${fields.choices("channels", t("person.opt_out_what"), choices, { values: [] })}
       <p>${t("person.opt_out_consequence")}</p>`,
-    save: async ({ data }) => {
-      const channels = data.getAll("channels");
+    save: async (values) => {
+      const channels = values.all("channels");
       if (!channels.length) throw new ValidationError({ channels: t("person.opt_out_none") });
       const body = { mail: channels.includes("mail"), calls: channels.includes("calls") };
       await post("/membership/members/{member_id}/opt-out", { path: { member_id: id }, body });

@@ -1,7 +1,7 @@
 /** The page of the link in a signer's mail. Opening it changes nothing, since mail scanners open links. */
 
 /** @import { PublicContext, Screen } from "../../../types.js" */
-import { get, post } from "../../../api/client.js";
+import { get, lookUp, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { formatDay, languageName } from "../../../texts/formats.js";
 import { publicPaths } from "../../../texts/programme.js";
@@ -21,7 +21,7 @@ async function fetchSignature(petition_id) {
   try {
     const [petition, own] = await Promise.all([
       get("/membership/petitions/{petition_id}", { path: { petition_id }, token: null }),
-      post("/membership/signatures/lookup", { body: { token: getHashParam("s") ?? "" }, token: null }),
+      lookUp("/membership/signatures/lookup", { body: { token: getHashParam("s") ?? "" }, token: null }),
     ]);
     return { petition, own };
   } catch (error) {

@@ -1,7 +1,7 @@
 /** The page of the link in a guest's confirmation. Opening it changes nothing, since mail scanners open links. */
 
 /** @import { Content } from "../../../types.js" */
-import { post } from "../../../api/client.js";
+import { lookUp, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { startTimeOf } from "../../../features/activities/times.js";
 import { formatLongDay } from "../../../texts/formats.js";
@@ -17,7 +17,7 @@ import { createResource, renderResource } from "../../../ui/resource.js";
  */
 async function fetchSignup(token) {
   try {
-    return await post("/campaign/guest-signups/lookup", { body: { token }, token: null });
+    return await lookUp("/campaign/guest-signups/lookup", { body: { token }, token: null });
   } catch (error) {
     if (hasErrorCode(error, "not_found", "invalid")) return null;
     throw error;

@@ -1,7 +1,7 @@
 /** The link in a message's footer. Opening it changes nothing, since mail scanners open links. */
 
 /** @import { PublicContext, Screen } from "../../../types.js" */
-import { patch, post } from "../../../api/client.js";
+import { lookUp, patch, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { choose, renderPreferenceCards } from "../../../features/mail/preferences.js";
 import { publicPaths } from "../../../texts/programme.js";
@@ -20,7 +20,7 @@ const MAX_TOKEN_LENGTH = 100;
  */
 async function fetchPreferences(token) {
   try {
-    return token ? await post("/mail/preferences/lookup", { body: { token }, token: null }) : null;
+    return token ? await lookUp("/mail/preferences/lookup", { body: { token }, token: null }) : null;
   } catch (error) {
     if (hasErrorCode(error, "not_found")) return null;
     throw error;

@@ -1,0 +1,13 @@
+// Made by scripts/generate-documents from the OpenAPI document of training.
+export const limits = {
+  CompletionsBatch: {"items": {"maxItems": 1000}},
+  CourseChange: {"title": {"maxLength": 200}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "link": {"maxLength": 500}},
+  CourseRequest: {"title": {"maxLength": 200}, "unit": {"maxLength": 64}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "required": {"maxItems": 20}, "link": {"maxLength": 500}},
+  EnrolRequest: {"member_ids": {"maxItems": 1000}},
+  OffersBatch: {"items": {"maxItems": 1000}},
+  OpeningRequest: {"unit": {"maxLength": 64}, "most": {"min": 1, "max": 9007199254740991}},
+  RequiredRequest: {"required": {"maxItems": 20}},
+  SelectionRequest: {"ids": {"maxItems": 1000}, "type": {"maxLength": 120}},
+  SessionChange: {"municipality": {"maxLength": 64}, "address": {"maxLength": 200}, "link": {"maxLength": 500}, "capacity": {"min": 1, "max": 10000}},
+  SessionRequest: {"unit": {"maxLength": 64}, "municipality": {"maxLength": 64}, "address": {"maxLength": 200}, "link": {"maxLength": 500}, "capacity": {"min": 1, "max": 10000}},
+};

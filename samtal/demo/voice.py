@@ -136,7 +136,7 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[StoryEvent]:
     begun = [held_role for held_role in roles if held_role.started_on <= plan.started_on]
     holders = {held_role.member.id for held_role in begun if held_role.path == plan.demo.path}
     for holder in sorted(holders):
-        request = Request("membership", "/me/visibility", body, "PUT", partial(own_token, holder))
+        request = Request("membership", "/me/visibility", body, "PATCH", partial(own_token, holder))
         yield StoryEvent(plan.started_on, [request])
 
 

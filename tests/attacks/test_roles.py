@@ -168,8 +168,9 @@ def test_reader_of_a_chairs_mailbox_gets_no_role(system: System, officer: Office
     ok(reader.use_code())
     assert reader.session(BRANCH)["unit"] is None
     (passkey,) = ok(reader.call("GET", "access", "/me/passkeys"))["items"]
-    for path in ("/me/passkeys/options", f"/me/passkeys/{passkey['id']}/remove"):
-        assert reader.call("POST", "access", path, {}).json()["type"] == "confirmation_needed"
+    adding = reader.call("POST", "access", "/me/passkeys/options", {})
+    removing = reader.call("DELETE", "access", f"/me/passkeys/{passkey['id']}")
+    assert adding.json()["type"] == removing.json()["type"] == "confirmation_needed"
 
 
 def test_own_code_signs_nobody_else_in(system: System) -> None:

@@ -20,9 +20,12 @@ from services.campaign.annual_plans.conferences import ConferenceRequest
 from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
+from services.campaign.proposals import models as proposal_models
+from services.campaign.proposals.schemas import ProposalDraftRequest
 from services.campaign.service import CampaignService
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA
+from tests.campaign.factories.proposals import propose_at_door
 from tests.campaign.factories.visits import (
     make_area_with_doors,
     make_past_assignment,
@@ -139,3 +142,16 @@ def test_report_from_a_door_is_locked_after_its_area(
     getattr(service, operation)(report.id, body)
 
     assert list(dict.fromkeys(locks))[:3] == ["merges", "sorted area", "conversation"]
+
+
+def test_new_draft_is_locked_before_its_proposals(
+    service: CampaignService, locks: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with service.database.transaction() as session:
+        request = ProposalDraftRequest(ids=[propose_at_door(session)], unit="1280", question="Vad?")
+    monkeypatch.setattr(proposal_models, "advisory_lock", lambda *_: locks.append("proposals"))
+    locks.clear()
+
+    service.draft_from_proposals(request)
+
+    assert locks == ["consultation", "proposals"]

@@ -39,7 +39,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "delete_petition_update delete_proposals delete_unit_picture invite_to_wave "
         "join_batch open_consultation plan_consultation plan_wave publish_annual_plan "
         "publish_board_answer record_member_opt_out register_unit rejoin send_mailing "
-        "extend_consultation send_fee_reminder "
+        "draft_from_proposals extend_consultation send_fee_reminder "
         "set_petition_picture set_target set_target_parts set_unit_picture "
         "stop_message unpublish_annual_plan void_device_reports withdraw_consultation "
         "withdraw_target write_petition_outcome write_petition_update "

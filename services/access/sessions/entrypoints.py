@@ -100,10 +100,8 @@ class SessionEntrypoints(Service):
         ]
         return Page(items, None)
 
-    @http("POST", "/me/sessions/<uuid:session_id>/end", "me", handler_authorises=("session_id",))
-    def end_own_session(
-        self, session: Session, session_id: UUID, body: EmptyRequest
-    ) -> EmptyRequest:
+    @http("DELETE", "/me/sessions/<uuid:session_id>", "me", handler_authorises=("session_id",))
+    def end_own_session(self, session: Session, session_id: UUID) -> EmptyRequest:
         """Sign the caller out of one browser."""
         person = self.caller.require_person()
         use_cases.check_caller(session, self.caller)
@@ -111,7 +109,7 @@ class SessionEntrypoints(Service):
         if ended is None or ended.member_id != person.member_id:
             raise NotFound("You have no such session. It may have ended already.")
         session.delete(ended)
-        return body
+        return EmptyRequest()
 
     @timer(interval=600, eager=True)
     def delete_expired(self) -> bool:

@@ -198,16 +198,18 @@ class SignInEntrypoints(AccessBase):
         """Add a passkey with the same access as this session. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         reach = self._authorise_new_passkey(session)
+        credential_id = passkey_verification.registered_id(body.credential)
+        for stored in passkeys.list_passkeys(session, member_id):
+            if stored.credential_id == credential_id:
+                return stored  # The request is repeated, and its challenge is used.
         verified = passkey_verification.verify_registration(
             session, self.settings.site, body.credential
         )
         device = describe_device(headers.user_agent)
         return passkeys.add_passkey(session, member_id, reach, verified, device)
 
-    @http("POST", "/me/passkeys/<uuid:passkey_id>/remove", "me", handler_authorises=("passkey_id",))
-    def remove_own_passkey(
-        self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
-    ) -> EmptyRequest:
+    @http("DELETE", "/me/passkeys/<uuid:passkey_id>", "me", handler_authorises=("passkey_id",))
+    def remove_own_passkey(self, session: Session, tree: Tree, passkey_id: UUID) -> EmptyRequest:
         """Remove one of the caller's passkeys and its sessions. Needs recent authentication."""
         person = self._lock_and_authenticate_caller(session)
         passkey = session.get(Passkey, passkey_id)
@@ -220,7 +222,7 @@ class SignInEntrypoints(AccessBase):
                 code="higher_passkey_needed",
             )
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
-        return body
+        return EmptyRequest()
 
     @http("GET", "/sign-in/provider", "ops", logs_only_failures=True)
     def check_provider(self) -> single_sign_on.ProviderStatus:

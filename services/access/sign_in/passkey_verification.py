@@ -66,6 +66,12 @@ def registration_options(
     return webauthn.options_to_json(options)
 
 
+def registered_id(credential: str) -> bytes:
+    """Return the id that a new passkey claims to have, without verifying it."""
+    with _as_invalid_credential():
+        return helpers.parse_registration_credential_json(credential).raw_id
+
+
 def verify_registration(session: Session, site: str, credential: str) -> VerifiedRegistration:
     """Verify a new passkey. Raises Invalid unless the credential answers an unused challenge."""
     with _as_invalid_credential():

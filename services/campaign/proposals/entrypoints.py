@@ -152,6 +152,13 @@ class ProposalEntrypoints(Service):
         """
         return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
+    @http("POST", "/proposals/draft", "campaign:write", needs_recent_passkey=False)
+    def draft_from_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalDraftRequest
+    ) -> ProposalCount:
+        """Start a draft consultation with proposals as its statements."""
+        return ProposalCount(count=outcomes.draft_from_proposals(session, tree, self.caller, body))
+
     @http(
         "POST",
         "/proposals/join",

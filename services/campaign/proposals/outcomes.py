@@ -25,6 +25,8 @@ from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.drafts import add_statement
 from services.campaign.consultations.models import Consultation, Statement
+from services.campaign.consultations.schemas import ConsultationRequest
+from services.campaign.consultations.use_cases import plan_consultation
 from services.campaign.events import MailRequested
 from services.campaign.proposals import schemas
 from services.campaign.proposals.events import MAX_IDS, ProposalAnswered
@@ -109,6 +111,18 @@ def include_proposals(
     return len(proposals)
 
 
+def draft_from_proposals(
+    session: Session, tree: Tree, caller: Caller, request: schemas.ProposalDraftRequest
+) -> int:
+    """Start a draft consultation, and include the proposals in it."""
+    draft = ConsultationRequest(id=request.id, unit=request.unit, question=request.question)
+    plan_consultation(session, tree, draft)
+    inclusion = schemas.ProposalInclusionRequest(
+        ids=request.ids, consultation_id=request.id, text=request.text
+    )
+    return include_proposals(session, tree, caller, inclusion)
+
+
 def _link_to_statement(proposals: Sequence[Proposal], statement: Statement) -> None:
     for proposal in proposals:
         proposal.statement_id = statement.id
@@ -164,8 +178,11 @@ def delete_proposals(session: Session, tree: Tree, caller: Caller, ids: Collecti
     """Delete only the named proposals. Their duplicates, statements and counts stay.
 
     The database clears the `original_id` of those duplicates, which makes them separate proposals.
+    A proposal that is already gone counts as deleted.
     """
-    proposals = _lock_and_authorise(session, tree, caller, ids)
+    lock_proposals(session)
+    stored_ids = session.scalars(select(Proposal.id).where(Proposal.id.in_(ids))).all()
+    proposals = _lock_and_authorise(session, tree, caller, stored_ids)
     _detach_lone_duplicates(proposals)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
     return len(set(ids))

@@ -3,9 +3,14 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID, uuid4, uuid5
 
+from infra.core.ids import new_id
 from infra.validation.fields import ChoiceField, NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.consultations.schemas import MAX_STATEMENT_LENGTH
+from services.campaign.consultations.schemas import (
+    MAX_STATEMENT_LENGTH,
+    QuestionText,
+    StatementText,
+)
 from services.campaign.fields import MAX_TOPIC_LENGTH, ImpersonalText
 from services.campaign.proposals.events import ProposalIds, Source
 
@@ -124,4 +129,14 @@ class ProposalInclusionRequest(ProposalSelection):
     """Makes each proposal a statement or, with `text`, all of them one statement in those words."""
 
     consultation_id: UUID
-    text: Annotated[str | None, ImpersonalText(max_length=MAX_STATEMENT_LENGTH)] = None
+    text: StatementText | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProposalDraftRequest(ProposalSelection):
+    """A new draft consultation, whose statements are the proposals, or `text` for all of them."""
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    question: QuestionText
+    text: StatementText | None = None

@@ -15,7 +15,7 @@ from infra.database import Base
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.merged_records import select_merge_targets
 from services.membership.member_details.privacy_notice import current_version
@@ -55,6 +55,15 @@ class Visibility:
     shows_name: bool
     shows_phone: bool
     shows_email: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisibilityPatch:
+    """The choices to change. Omitted ones stay as they are."""
+
+    shows_name: bool = UNSET
+    shows_phone: bool = UNSET
+    shows_email: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

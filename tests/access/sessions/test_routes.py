@@ -41,8 +41,8 @@ def test_person_sees_and_ends_only_own_sessions(embedded: System, device: Device
     phone, current = ok(chair.call("GET", "access", "/me/sessions"))["items"]
     assert phone["device"] == "Firefox, Android"
     assert current["is_current"] is True
-    path = f"/me/sessions/{phone['id']}/end"
-    assert [caller.call("POST", "access", path, {}).status_code for caller in (other, chair)] == [
+    path = f"/me/sessions/{phone['id']}"
+    assert [caller.call("DELETE", "access", path).status_code for caller in (other, chair)] == [
         404,
         200,
     ]

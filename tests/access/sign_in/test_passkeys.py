@@ -63,8 +63,8 @@ def test_second_passkey_works_until_it_is_removed(chair: Member, embedded: Syste
     chair.authenticator = second
     ok(chair.use_passkey())
     party_wide, _ = ok(chair.call("GET", "access", "/me/passkeys"))["items"]
-    assert not chair.call("POST", "access", f"/me/passkeys/{party_wide['id']}/remove", {}).ok
-    ok(chair.call("POST", "access", f"/me/passkeys/{added['id']}/remove", {}))
+    assert not chair.call("DELETE", "access", f"/me/passkeys/{party_wide['id']}").ok
+    ok(chair.call("DELETE", "access", f"/me/passkeys/{added['id']}"))
     assert chair.post("/access/me/token").status_code == 401
     assert chair.use_passkey().status_code == 404
     chair.authenticator = first
@@ -76,7 +76,8 @@ def test_mailed_code_neither_adds_nor_removes_passkeys(chair: Member) -> None:
     ok(chair.use_code())
     (passkey,) = ok(chair.call("GET", "access", "/me/passkeys"))["items"]
     new = {"credential": Authenticator(chair.authenticator.origin).create(options)}
-    for path, body in (("/options", {}), ("", new), (f"/{passkey['id']}/remove", {})):
-        response = chair.call("POST", "access", f"/me/passkeys{path}", body)
+    calls = (("POST", "/options", {}), ("POST", "", new), ("DELETE", f"/{passkey['id']}", None))
+    for method, path, body in calls:
+        response = chair.call(method, "access", f"/me/passkeys{path}", body)
         assert response.status_code == 403
         assert response.json()["type"] == "confirmation_needed"

@@ -192,6 +192,20 @@ def test_proposal_waits_in_a_draft_and_is_released_when_that_is_withdrawn(campai
     assert campaign.post("/proposals/answer", answer)[0] == 200
 
 
+def test_draft_is_not_started_if_its_proposals_are_refused(campaign: Client) -> None:
+    heard = {"unit": "0001", "topic": "skola", "text": "Fler lärare."}
+    waiting, answered = (campaign.create("/door-proposals", heard) for _ in range(2))
+    assert campaign.post("/proposals/answer", {"ids": [answered], "text": "Ja."})[0] == 200
+    draft = {"id": str(uuid4()), "unit": "0001", "question": "Vad?"}
+
+    assert campaign.post("/proposals/draft", draft | {"ids": [waiting, answered]})[0] == 409
+    assert campaign.get(f"/consultations/{draft['id']}")[0] == 404
+
+    assert campaign.post("/proposals/draft", draft | {"ids": [waiting]}) == (200, {"count": 1})
+    [statement] = campaign.read(f"/consultations/{draft['id']}")["statements"]
+    assert statement["text"] == "Fler lärare."
+
+
 def test_takedown_keeps_the_result_and_is_final(campaign: Client) -> None:
     path = ask(campaign)
     for option in (0, 0, 0, 1, 1):

@@ -238,12 +238,12 @@ EXAMPLES = {
     "access POST /canvass-links/{link_id}/revoke": Example(empty, replay="harmless"),
     "access POST /me/canvasses/join": Example(_own_canvass, replay="differs"),
     "access POST /me/passkeys": Example(
-        lambda seeded: _new_passkey(seeded, "/me/passkeys/options", {}), replay="differs"
+        lambda seeded: _new_passkey(seeded, "/me/passkeys/options", {}), replay="harmless"
     ),
     "access POST /me/passkeys/options": Example(empty, replay="differs"),
-    "access POST /me/passkeys/{passkey_id}/remove": Example(empty, replay="differs"),
-    "access POST /me/sessions/{session_id}/end": Example(
-        empty, path={"session_id": lambda seeded: seeded.access.other_session()}, replay="differs"
+    "access DELETE /me/passkeys/{passkey_id}": Example(replay="differs"),
+    "access DELETE /me/sessions/{session_id}": Example(
+        path={"session_id": lambda seeded: seeded.access.other_session()}, replay="differs"
     ),
     "access POST /me/token": Example(_person_token, replay="differs"),
     "access PUT /status": Example(

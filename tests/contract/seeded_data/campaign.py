@@ -373,6 +373,11 @@ def _inclusion(seeded: SeededData) -> Body:
     return {**_selection(seeded), "consultation_id": seeded.campaign.draft(), "text": "Högst 24."}
 
 
+def _proposal_draft(seeded: SeededData) -> Body:
+    draft = {"id": str(uuid4()), "unit": seeded.home, "question": "Vad ska vi driva?"}
+    return {**_selection(seeded), **draft, "text": "Högst 24."}
+
+
 def _area(seeded: SeededData) -> Body:
     ring = [[13.0, 55.59], [13.01, 55.59], [13.01, 55.6], [13.0, 55.59]]
     return {
@@ -701,7 +706,8 @@ EXAMPLES = {
         },
         conflict={"text": "Ett annat svar."},
     ),
-    "campaign POST /proposals/delete": Example(_selection, replay="differs"),
+    "campaign POST /proposals/delete": Example(_selection, replay="harmless"),
+    "campaign POST /proposals/draft": Example(_proposal_draft, replay="harmless"),
     "campaign POST /proposals/include": Example(_inclusion, replay="harmless"),
     "campaign POST /proposals/classify": Example(
         lambda seeded: {**_selection(seeded), "topic": "bostad"}, replay="harmless"

@@ -490,7 +490,7 @@ def _new_address(seeded: SeededData) -> Body:
     seeded.api.stand_ins["membership POST /me/address"] = Person(
         UUID(seeded.membership.member()), uuid4()
     )
-    return {"email": f"{uuid4().hex}@example.se"}
+    return {"email": f"{uuid4().hex}@example.se", "retry_id": str(uuid4())}
 
 
 def _address_code(seeded: SeededData) -> Body:
@@ -670,9 +670,9 @@ EXAMPLES = {
         replay="harmless",
     ),
     "membership GET /members/{member_id}/movers": Example(query={"to": "SE"}),
-    "membership POST /me/address": Example(_new_address, replay="differs"),
-    "membership POST /me/address/confirm": Example(_address_code, replay="differs"),
-    "membership POST /me/leave": Example(_own_leave, replay="differs"),
+    "membership POST /me/address": Example(_new_address, replay="harmless"),
+    "membership POST /me/address/confirm": Example(_address_code, replay="harmless"),
+    "membership POST /me/leave": Example(_own_leave, replay="harmless"),
     "membership GET /me/led-activities/{activity_id}/sheet": Example(
         path={"activity_id": lambda seeded: seeded.campaign.led_activity()}
     ),
@@ -700,10 +700,10 @@ EXAMPLES = {
         empty, path={"role_id": lambda seeded: seeded.membership.own_task()}, replay="harmless"
     ),
     "membership PUT /me/union-contact": Example(lambda _: {"agreed": True}, replay="harmless"),
-    "membership PUT /me/visibility": Example(
+    "membership PATCH /me/visibility": Example(
         lambda _: {"shows_name": True, "shows_phone": True, "shows_email": False}, replay="harmless"
     ),
-    "membership PUT /me/willingness": Example(
+    "membership PATCH /me/willingness": Example(
         lambda _: {"tasks": True, "offices": True}, replay="harmless"
     ),
     "membership POST /member-calls/{call_id}/void": Example(empty, replay="harmless"),

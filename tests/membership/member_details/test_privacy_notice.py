@@ -167,12 +167,9 @@ def test_own_choices_are_exported_with_the_current_version(embedded: System) -> 
     union = {"organisation": "Kommunal", "official": False, "consent_at": "2020-01-01T00:00:00Z"}
     me = ok(embedded.call("PATCH", "membership", "/me", {"union": union}, token))
     assert me["union"].keys() == union.keys()
-    for path, body in {
-        "/me/willingness": {"tasks": True, "offices": False},
-        "/me/union-contact": {"agreed": True},
-        "/me/visibility": {"shows_name": True, "shows_phone": True, "shows_email": False},
-    }.items():
-        ok(embedded.call("PUT", "membership", path, body, token))
+    ok(embedded.call("PATCH", "membership", "/me/willingness", {"tasks": True}, token))
+    ok(embedded.call("PUT", "membership", "/me/union-contact", {"agreed": True}, token))
+    ok(embedded.call("PATCH", "membership", "/me/visibility", {"shows_phone": True}, token))
 
     export = ok(embedded.call("GET", "membership", "/me/export", token=token))
 

@@ -23,7 +23,7 @@ def set_scene(system: System, member: Member) -> None:
     officer = signed_in(system, "member", BRANCH, name="Sara Testberg", phone="+46701740652")
     since = {"started_on": str(today())}
     for holder, role in ((mentor, "mentor"), (officer, "welcome_officer")):
-        ok(holder.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
+        ok(holder.call("PATCH", "membership", "/me/visibility", SHOWS_PHONE))
         create("membership", "/roles", member_id=holder.member_id, role=role, **since)
     pair = {"mentor_id": mentor.member_id, "mentee_id": member.member_id}
     create("membership", "/mentorships", **pair, **since)
@@ -74,14 +74,14 @@ def test_switch_and_its_undo_keep_choices_that_the_page_has_not_seen(
     page: Page, embedded: System
 ) -> None:
     member = sign_in(page, embedded, "member", unused_branch())
-    ok(member.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
+    ok(member.call("PATCH", "membership", "/me/visibility", SHOWS_PHONE))
     page.goto("/me/details")
     page.get_by_role("heading", name="Det här visar du").click()
     phone = page.get_by_role("switch", name="Visa mitt telefonnummer")
     expect(phone).to_be_checked()
     wait_until_loaded(page)
 
-    ok(member.call("PUT", "membership", "/me/visibility", SHOWS_PHONE | {"shows_phone": False}))
+    ok(member.call("PATCH", "membership", "/me/visibility", SHOWS_PHONE | {"shows_phone": False}))
     page.get_by_role("switch", name="Visa min e-postadress").click()
     expect(page.get_by_role("switch", name="Visa min e-postadress")).to_be_checked()
     expect(phone).not_to_be_checked()
@@ -89,7 +89,7 @@ def test_switch_and_its_undo_keep_choices_that_the_page_has_not_seen(
     expect_toast(page, "Ångrat")
     expect(phone).not_to_be_checked()
 
-    ok(member.call("PUT", "membership", "/me/willingness", {"tasks": True, "offices": False}))
+    ok(member.call("PATCH", "membership", "/me/willingness", {"tasks": True, "offices": False}))
     page.get_by_role("switch", name="Förtroendeuppdrag").click()
     expect(page.get_by_role("switch", name="Förtroendeuppdrag")).to_be_checked()
     expect(page.get_by_role("switch", name="Sysslor")).to_be_checked()

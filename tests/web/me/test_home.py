@@ -30,7 +30,7 @@ def fill_branch(system: System, member: Member) -> None:
     ok(mentor.use_code())
     shown = {"shows_name": True, "shows_phone": True, "shows_email": True}
     for person in (mentor, member):
-        ok(person.call("PUT", "membership", "/me/visibility", shown))
+        ok(person.call("PATCH", "membership", "/me/visibility", shown))
     since = {"unit": BRANCH, "started_on": str(today())}
     create("membership", "/roles", member_id=mentor.member_id, role="mentor", **since)
     pair = {"mentor_id": mentor.member_id, "mentee_id": member.member_id}

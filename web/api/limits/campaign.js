@@ -49,6 +49,7 @@ export const limits = {
   PhoneReportsBatch: {"items": {"maxItems": 1000}},
   PictureRequest: {"alt": {"maxLength": 200}, "image": {"maxLength": 4000000}},
   ProposalAnswerRequest: {"ids": {"maxItems": 100}, "text": {"maxLength": 2000}},
+  ProposalDraftRequest: {"ids": {"maxItems": 100}, "unit": {"maxLength": 64}, "question": {"maxLength": 500}, "text": {"maxLength": 300}},
   ProposalInclusionRequest: {"ids": {"maxItems": 100}, "text": {"maxLength": 300}},
   ProposalJoinRequest: {"ids": {"maxItems": 100}},
   ProposalPassRequest: {"ids": {"maxItems": 100}, "to_unit": {"maxLength": 64}},

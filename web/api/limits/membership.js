@@ -26,7 +26,7 @@ export const limits = {
   LeadersSearch: {"activity_ids": {"maxItems": 100}},
   MailedLinkRequest: {"code": {"maxLength": 50}},
   MappedColumn: {"header": {"maxLength": 200}, "field": {"maxLength": 40}},
-  MePatch: {"phone": {"maxLength": 40}, "street": {"maxLength": 200}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 200}, "country": {"maxLength": 2}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}, "competences": {"maxItems": 20, "items": {"maxLength": 50}}},
+  MePatch: {"phone": {"maxLength": 40}, "street": {"maxLength": 200}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 200}, "country": {"maxLength": 2}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}, "competences": {"maxItems": 20, "items": {"maxLength": 50}}, "earlier_interests": {"maxItems": 20, "items": {"maxLength": 50}}, "earlier_competences": {"maxItems": 20, "items": {"maxLength": 50}}},
   MemberRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 200}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 200}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 200}, "country": {"maxLength": 2}, "personal_number": {"maxLength": 25}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}, "competences": {"maxItems": 20, "items": {"maxLength": 50}}, "affiliations": {"maxItems": 100}, "member_number": {"maxLength": 40}},
   MembersBatch: {"items": {"maxItems": 1000}},
   MentorshipRequest: {"unit": {"maxLength": 64}},

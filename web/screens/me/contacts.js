@@ -1,6 +1,6 @@
 /** The people whom a member can reach, and what the member shows to them. */
 
-import { get, put } from "../../api/client.js";
+import { get, patch } from "../../api/client.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { roleTitle } from "../../texts/roles.js";
 import { face } from "../../ui/cover.js";
@@ -114,14 +114,8 @@ export function createClosestContactCard() {
 
 export function createVisibilityCard() {
   const visibility = loadVisibility();
-  /**
-   * The server takes all the choices at once. The others are read anew, since those on the screen may be out of date.
-   * @param {Partial<Membership["Visibility"]>} change
-   */
-  async function save(change) {
-    const latest = await get("/membership/me/visibility", {});
-    await put("/membership/me/visibility", { body: { ...latest, ...change } });
-  }
+  /** @param {Membership["VisibilityPatch"]} body */
+  const save = (body) => patch("/membership/me/visibility", { body });
   /** @param {Membership["Visibility"]} stored */
   const renderSwitches = (stored) =>
     switches(

@@ -8,7 +8,7 @@
  */
 
 /** @import { Session } from "../../types.js" */
-import { get, post } from "../../api/client.js";
+import { get, post, remove } from "../../api/client.js";
 import { createPasskey } from "../../api/passkeys.js";
 import { renewGrant } from "../../api/token.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
@@ -40,7 +40,7 @@ function removePasskey({ id }, isOnlyPasskey) {
   const message = t(isOnlyPasskey ? "me.remove_last_about" : "me.remove_about");
   const question = { title: t("me.remove_title"), message, confirmLabel: t("me.remove") };
   return confirmAndMutate(question, async () => {
-    await post("/access/me/passkeys/{passkey_id}/remove", { path: { passkey_id: id }, body: {} });
+    await remove("/access/me/passkeys/{passkey_id}", { path: { passkey_id: id } });
     // The server also ends the sessions that were started with this passkey, which may include the current one.
     // `renewGrant` asks for a new access token, so that the page finds out at once if it is signed out.
     await renewGrant();
@@ -91,7 +91,7 @@ export function createPasskeysCard(currentSession) {
 function endSession({ id }) {
   const question = { title: t("me.end_title"), message: t("me.end_about"), confirmLabel: t("me.end") };
   return confirmAndMutate(question, async () => {
-    await post("/access/me/sessions/{session_id}/end", { path: { session_id: id }, body: {} });
+    await remove("/access/me/sessions/{session_id}", { path: { session_id: id } });
     return { successMessage: t("me.session_ended") };
   });
 }

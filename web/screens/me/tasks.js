@@ -1,6 +1,6 @@
 /** The tasks that a member holds or can take, and the switches that say whether they are willing to take on more. */
 
-import { get, post, put } from "../../api/client.js";
+import { get, patch, post } from "../../api/client.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { renderContactLine } from "../../features/members/contacts.js";
 import { formatDay } from "../../texts/formats.js";
@@ -95,14 +95,8 @@ export function createTasksCard() {
 
 export function createWillingnessCard() {
   const willingness = createResource(() => get("/membership/me/willingness", {}));
-  /**
-   * The server takes all the choices at once. The others are read anew, since those on the screen may be out of date.
-   * @param {Partial<Membership["OwnWillingness"]>} change
-   */
-  async function save(change) {
-    const latest = await get("/membership/me/willingness", {});
-    await put("/membership/me/willingness", { body: { ...latest, ...change } });
-  }
+  /** @param {Membership["OwnWillingnessPatch"]} body */
+  const save = (body) => patch("/membership/me/willingness", { body });
   /** @param {Membership["OwnWillingness"]} stored */
   const renderSwitches = (stored) =>
     switches(

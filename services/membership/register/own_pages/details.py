@@ -5,11 +5,13 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from marshmallow import ValidationError
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import LANGUAGES
 from infra.database.attempts import count_own_action
+from infra.domain.list_edits import merge_list_edit
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
@@ -27,6 +29,7 @@ from services.membership.member_details.formats import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.privacy_notice import current_version
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.schemas import (
     MemberPatch,
     OwnUnion,
@@ -36,6 +39,8 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import UnionResponse, describe_personal
 from services.membership.register.updates import update_own_member
+
+WORD_LISTS = ("interests", "competences")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,7 +72,11 @@ class MeResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MePatch:
-    """Changes to a member's own details. Null removes a value, and omitted fields stay."""
+    """Changes to a member's own details. Null removes a value, and omitted fields stay.
+
+    With `earlier_interests` or `earlier_competences`, which is the list that the page showed, only
+    the words that differ from it are added or removed.
+    """
 
     phone: Phone | None = UNSET
     street: str | None = UNSET
@@ -80,9 +89,15 @@ class MePatch:
     union: UnionRequest | None = UNSET
     interests: VocabularyWords = UNSET
     competences: VocabularyWords = UNSET
+    earlier_interests: VocabularyWords = UNSET
+    earlier_competences: VocabularyWords = UNSET
 
     def __post_init__(self) -> None:
         check_any_field(self)
+        provided = provided_fields(self)
+        for name in WORD_LISTS:
+            if f"earlier_{name}" in provided and name not in provided:
+                raise ValidationError(f"Send it together with `{name}`.", f"earlier_{name}")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,9 +111,10 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
     Raises Invalid for a new date of birth that is below the minimum age.
     """
     provided = provided_fields(changes)
-    # Changes are rate-limited, except those that only remove details, which may withdraw a consent.
-    if any(provided.values()):
-        count_own_action(session, "change_details", member.id)
+    for name in WORD_LISTS:
+        if name in provided:
+            earlier = provided.pop(f"earlier_{name}", None)
+            provided[name] = merge_list_edit(getattr(member, name), earlier, provided[name])
     patch = MemberPatch(**provided)
     born = changes.birth_date
     if born and str(born) != vault.decrypt(member.personal).get("birth_date"):
@@ -106,7 +122,11 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
     if changes.union:
         union = OwnUnion(**vars(changes.union), notice_version=current_version(session))
         patch = replace(patch, union=union)
+    earlier_revision = revision_of(member)
     update_own_member(session, member, patch, vault)
+    # Changes are rate-limited, except those that only remove details, which may withdraw a consent.
+    if any(provided.values()) and revision_of(member) != earlier_revision:
+        count_own_action(session, "change_details", member.id)
 
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:

@@ -3,6 +3,7 @@
 `get_own_member` returns the member who has signed in, and refuses a system or a former member.
 """
 
+from dataclasses import replace
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -14,9 +15,10 @@ from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import Tree
 from infra.service import http
-from infra.validation.schema import EmptyRequest
+from infra.validation.schema import EmptyRequest, provided_fields
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import Member
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
@@ -29,7 +31,7 @@ from services.membership.member_details.vocabulary import (
 from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.own_pages import details, new_address, tasks
 from services.membership.register.own_pages.details import describe_self
-from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
+from services.membership.roles.willingness import WillingnessRequest, set_consent
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
@@ -67,7 +69,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         429. An officer must have just used their passkey.
         """
         member = get_own_member(session, lock=True)
-        new_address.request_address(session, vault, member, body.email)
+        new_address.request_address(session, vault, member, body)
         return EmptyRequest()
 
     @http("POST", "/me/address/confirm", "me")
@@ -106,33 +108,33 @@ class OwnPageEntrypoints(EntrypointsBase):
         """Read which details the signed-in member shows to the members who can contact them."""
         return contacts.get_visibility(session, get_own_member(session).id)
 
-    @http("PUT", "/me/visibility", "me")
-    def set_my_visibility(self, session: Session, body: contacts.Visibility) -> contacts.Visibility:
+    @http("PATCH", "/me/visibility", "me")
+    def set_my_visibility(
+        self, session: Session, body: contacts.VisibilityPatch
+    ) -> contacts.Visibility:
         """Choose which of the signed-in member's details their contacts can see."""
         member = get_own_member(session, lock=True)
-        contacts.set_visibility(session, member, body)
-        return body
+        chosen = replace(contacts.get_visibility(session, member.id), **provided_fields(body))
+        contacts.set_visibility(session, member, chosen)
+        return chosen
 
     @http("GET", "/me/willingness", "me")
     def get_my_willingness(self, session: Session) -> tasks.OwnWillingness:
         """Read whether the signed-in member is open to volunteer tasks and to elected offices."""
-        consent = session.get(TaskConsent, get_own_member(session).id)
-        if consent is None:
-            return tasks.OwnWillingness(tasks=False, offices=False)
-        return tasks.OwnWillingness(tasks=consent.tasks, offices=consent.offices)
+        return tasks.get_willingness(session, get_own_member(session).id)
 
-    @http("PUT", "/me/willingness", "me")
+    @http("PATCH", "/me/willingness", "me")
     def set_my_willingness(
-        self, session: Session, body: tasks.OwnWillingness
+        self, session: Session, body: tasks.OwnWillingnessPatch
     ) -> tasks.OwnWillingness:
         """Agree to be asked about volunteer tasks and elected offices, or withdraw that consent."""
         member = get_own_member(session, lock=True)
-        stored = session.get(TaskConsent, member.id)
-        is_changed = stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices)
-        if is_changed:
-            request = WillingnessRequest(**vars(body), consent_at=clock.now())
+        stored = tasks.get_willingness(session, member.id)
+        chosen = replace(stored, **provided_fields(body))
+        if chosen != stored:
+            request = WillingnessRequest(**vars(chosen), consent_at=clock.now())
             set_consent(session, member, request, current_version(session))
-        return body
+        return chosen
 
     @http("GET", "/me/tasks", "me")
     def get_my_tasks(self, session: Session, tree: Tree, vault: Vault) -> tasks.OwnTasks:
@@ -164,6 +166,9 @@ class OwnPageEntrypoints(EntrypointsBase):
         An officer must have just used their passkey.
         """
         request = DepartureRequest(left_on=clock.today(), reason="own_request")
+        member = session.get(Member, self.caller.require_person().member_id, with_for_update=True)
+        if member is not None and member.left_on == request.left_on:
+            return details.LeftResponse(left_on=request.left_on)  # The request is repeated.
         member = get_own_member(session, lock=True)
         if member.previous_left_on == request.left_on:
             raise Conflict(

@@ -12,7 +12,7 @@ from infra.core.errors import NotFound
 from infra.database.attempts import count_own_action
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.roles.corrections import void_role
@@ -21,6 +21,7 @@ from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest
 from services.membership.roles.tasks import Description, LocalTask, select_open_tasks
+from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.contacts import OwnContact, officers_to_ask
 
 LOCAL_TASK_ROLE = "local"
@@ -32,6 +33,14 @@ class OwnWillingness:
 
     tasks: bool
     offices: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnWillingnessPatch:
+    """The choices to change. Omitted ones stay as they are."""
+
+    tasks: bool = UNSET
+    offices: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,6 +85,13 @@ class OwnTasks:
 @dataclass(frozen=True, kw_only=True)
 class TakeTaskRequest:
     task_id: UUID
+
+
+def get_willingness(session: Session, member_id: UUID) -> OwnWillingness:
+    consent = session.get(TaskConsent, member_id)
+    if consent is None:
+        return OwnWillingness(tasks=False, offices=False)
+    return from_attributes(OwnWillingness, consent)
 
 
 def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> OwnTasks:

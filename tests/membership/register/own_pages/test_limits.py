@@ -22,6 +22,7 @@ def test_changing_details_is_limited_but_removing_them_is_not(
     with database.transaction() as session:
         member = session.get_one(Member, member_id)
         change_self(session, vault, member, MePatch(city="Lund"))
+        change_self(session, vault, member, MePatch(city="Lund"))  # A repetition is not counted.
         change_self(session, vault, member, MePatch(city=None, union=None, interests=[]))
 
         with pytest.raises(TooManyRequests):

@@ -46,9 +46,29 @@ def test_earlier_code_changes_to_its_own_address(embedded: System) -> None:
     mover.member.email = email
     ok(mover.member.use_code())
     mover.token = mover.member.session()["token"]
-    assert [
-        mover.post("/confirm", code=mailed_code).status_code for mailed_code in (code, later)
-    ] == [422, 422]
+    assert mover.post("/confirm", code=later).status_code == 422
+
+
+def test_used_code_cannot_bring_its_address_back(embedded: System) -> None:
+    mover = Mover(embedded)
+    email = new_address()
+    code = mover.ask(email)
+    ok(mover.post("/confirm", code=code))
+    assert ok(mover.post("/confirm", code=code))["email"] == email
+
+    mover.member.change_address()
+
+    assert mover.post("/confirm", code=code).status_code == 422
+
+
+def test_retry_id_gives_no_known_code_for_another_address(embedded: System) -> None:
+    mover = Mover(embedded)
+    retry_id = str(uuid4())
+    emails = [new_address(), new_address()]
+    for email in emails:
+        ok(mover.post("", email=email, retry_id=retry_id))
+
+    assert len({address_code_sent_to(embedded, email) for email in emails}) == 2
 
 
 def test_change_by_officer_ends_a_waiting_request(embedded: System) -> None:

@@ -51,6 +51,16 @@ def test_member_changes_own_details_but_not_name(membership: Client) -> None:
         assert list(problem["errors"]) == [name]
 
 
+def test_old_page_keeps_an_interest_that_was_added_since(membership: Client) -> None:
+    own = Own(membership, interests=["vård"])
+    own.call("PATCH", "", {"interests": ["vård", "skola"]})
+
+    _, me = own.call("PATCH", "", {"interests": [], "earlier_interests": ["vård"]})
+
+    assert me["interests"] == ["skola"]
+    assert own.call("PATCH", "", {"earlier_interests": []})[0] == 422
+
+
 def test_own_change_reveals_no_namesake_in_another_unit(membership: Client) -> None:
     name = f"Namne {uuid4().hex[:6]}"
     phone = "070-174 06 12"
@@ -104,13 +114,23 @@ def test_member_ends_no_role_as_a_task(membership: Client) -> None:
 def test_willingness_reaches_the_officers_list(membership: Client) -> None:
     own = Own(membership)
     assert own.call("GET", "/willingness")[1] == {"tasks": False, "offices": False}
-    own.call("PUT", "/willingness", {"tasks": False, "offices": True})
+    own.call("PATCH", "/willingness", {"tasks": True, "offices": True})
+    own.call("PATCH", "/willingness", {"tasks": False})
 
     path = f"/willing-members?unit={BRANCH}&member_id={own.member['id']}"
     assert [
         (willing_member["tasks"], willing_member["offices"])
         for willing_member in membership.get(path)["items"]
     ] == [(False, True)]
+
+
+def test_visibility_keeps_the_choices_that_are_not_sent(membership: Client) -> None:
+    own = Own(membership)
+    own.call("PATCH", "/visibility", {"shows_phone": True})
+    own.call("PATCH", "/visibility", {"shows_name": False})
+
+    shown = own.call("GET", "/visibility")[1]
+    assert shown == {"shows_name": False, "shows_phone": True, "shows_email": False}
 
 
 def test_leaver_can_do_nothing_more(membership: Client) -> None:

@@ -9,7 +9,7 @@
 /** @import { Unit } from "../../../types.js" */
 /** @import { Proposal } from "../../../features/proposals/views.js" */
 /** @import { ErrorFormatter } from "../../../ui/errors.js" */
-import { getAll, patch, post } from "../../../api/client.js";
+import { getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
 import { nameOfUnit } from "../../../features/consultations/views.js";
@@ -106,18 +106,6 @@ export function includeInConsultation(proposals, unit) {
     chosenId = value;
     rerender();
   };
-  let isDraftCreated = false;
-
-  /**
-   * If the proposals were refused, the draft exists at the next attempt, and the officer may have edited its question.
-   * @param {string} question
-   */
-  async function saveNewDraft(question) {
-    const path = { consultation_id: newDraftId };
-    if (isDraftCreated) await patch("/campaign/consultations/{consultation_id}", { path, body: { question } });
-    else await post("/campaign/consultations", { body: { id: newDraftId, unit: unit.code, question } });
-    isDraftCreated = true;
-  }
 
   const questionOptions = {
     maxLength: 500,
@@ -138,9 +126,12 @@ export function includeInConsultation(proposals, unit) {
     },
     save: async (values) => {
       const consultation_id = draftId();
-      if (isNewDraft()) await saveNewDraft(values.text("question"));
-      const body = { ids: idsOf(proposals), consultation_id, text: values.optional("text") };
-      const { count } = await post("/campaign/proposals/include", { body });
+      const chosen = { ids: idsOf(proposals), text: values.optional("text") };
+      const { count } = isNewDraft()
+        ? await post("/campaign/proposals/draft", {
+            body: { ...chosen, id: consultation_id, unit: unit.code, question: values.text("question") },
+          })
+        : await post("/campaign/proposals/include", { body: { ...chosen, consultation_id } });
       return {
         successMessage: t("proposals.include.done", { count }),
         href: buildUrl(`/consultations/${consultation_id}`),

@@ -59,18 +59,20 @@ class Shared(Provider, Generic[Value]):
 class DatabaseProvider(Provider):
     """Provides the service's own database, and runs the service's startup hooks on it.
 
-    The service starts even if the database is down or not yet migrated. The hook `prepare` then
-    runs in the background once it can, and `check_settings` is left to the readiness check.
+    The service starts even if the database is down or empty. Its columns are then checked, and the
+    hook `prepare` runs, in the background once they can. `check_settings` is left to the readiness
+    check.
     """
 
     def setup(self) -> None:
-        """Raise ConfigError if the settings are incompatible with the stored data.
+        """Raise ConfigError if the code or the settings are incompatible with the stored data.
 
         In embedded mode, migrate the database first.
         """
         database = self.resources.database
-        if self.resources.settings.embedded:
-            migrate.upgrade(database.engine, database.service)
+        settings = self.resources.settings
+        if settings.embedded:
+            migrate.upgrade(database.engine, database.service, settings.secrets.data_keys)
         was_checked = self._try_check_settings()
         self._is_prepared = False
         if was_checked:
@@ -84,9 +86,9 @@ class DatabaseProvider(Provider):
         """Run the service's `check_settings` hook. Returns False if the database is not ready."""
         database = self.resources.database
         try:
+            if not self._has_usable_tables():
+                return False
             with database.read_only() as session:
-                if not migrate.is_ready(session.connection(), database.service):
-                    return False
                 self.container.service_cls.check_settings(self.resources.settings, session)
         except DATABASE_ERRORS:
             return False
@@ -96,15 +98,20 @@ class DatabaseProvider(Provider):
 
     def _try_prepare(self) -> bool:
         """Run the service's `prepare` hook. Returns False if the database is not ready."""
-        database = self.resources.database
         try:
-            with database.read_only() as session:
-                if not migrate.is_ready(session.connection(), database.service):
-                    return False
-            self.container.service_cls.prepare(self.resources.settings, database)
+            if not self._has_usable_tables():
+                return False
+            self.container.service_cls.prepare(self.resources.settings, self.resources.database)
         except (Unavailable, *DATABASE_ERRORS):
             return False
         return True
+
+    def _has_usable_tables(self) -> bool:
+        """Whether the database is migrated. Raises UnusableTables if it lacks a needed column."""
+        database = self.resources.database
+        with database.read_only() as session:
+            migrate.check_columns(session.connection(), database.service)
+            return migrate.is_ready(session.connection(), database.service)
 
     def _prepare_when_ready(self) -> None:
         while not self._try_prepare():

@@ -10,9 +10,8 @@ from nameko.extensions import Entrypoint, SharedExtension
 
 from infra import config
 from infra.config import Config
-from infra.core.errors import DeclarationConflict
+from infra.core.errors import ConfigError, DeclarationConflict
 from infra.database import Database
-from infra.programme.faults import ProgrammeError
 from infra.security import context
 from infra.security.auth import Tokens
 from infra.security.context import Context
@@ -95,7 +94,7 @@ def spawn_thread(container: Any, function: Callable[[], Any]) -> Any:
         context.begin(Context(service=container.service_name))
         try:
             function()
-        except (DeclarationConflict, ProgrammeError):
+        except (DeclarationConflict, ConfigError):
             # Let `container.wait` raise the error. If it is raised here, eventlet prints it too.
             eventlet.spawn(container.kill, sys.exc_info())
 

@@ -67,7 +67,7 @@ def load(settings: Config, service: str, archive: ZipFile, zip_entry: str) -> No
 
 def _migrate(settings: Config, service: str) -> None:
     with open_database(settings, service) as database:
-        migrate.upgrade(database.engine, service)
+        migrate.upgrade(database.engine, service, settings.secrets.data_keys)
 
 
 def _copy_service(source: sqlite3.Connection, target: Connection) -> None:

@@ -229,7 +229,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
 
 def _migrate_restored(settings: Config, service: str) -> None:
     with open_database(settings, service) as database:
-        migrate.upgrade(database.engine, service)
+        migrate.upgrade(database.engine, service, settings.secrets.data_keys)
         with database.transaction() as session:
             mark_restored(session)
 

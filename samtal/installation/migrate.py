@@ -46,6 +46,10 @@ def command(service: tuple[str, ...], wait: int) -> None:
     for name in names:
         with open_database(settings, name) as database:
             _await_answer(database, name, deadline)
+    # All are checked first, so that the version that wrote a refused one can still open the rest.
+    for name in names:
+        with open_database(settings, name) as database, database.read_only() as session:
+            migrate.check_first_formats(session.connection(), name)
     check_data(settings, PROGRAMME, names)
     for name in names:
         with open_database(settings, name) as database:
@@ -53,7 +57,7 @@ def command(service: tuple[str, ...], wait: int) -> None:
                 is_current = migrate.is_ready(session.connection(), name)
                 is_new = not inspect(session.connection()).get_table_names()
             if not is_current:
-                migrate.upgrade(database.engine, name)
+                migrate.upgrade(database.engine, name, settings.secrets.data_keys)
             if not (is_current or is_new):
                 with database.transaction() as session:
                     record_command(session, "migrate")

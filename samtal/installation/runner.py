@@ -24,10 +24,9 @@ from eventlet.support import greendns  # noqa: E402
 from nameko.containers import ServiceContainer  # noqa: E402
 
 from infra.config import Config  # noqa: E402
-from infra.core.errors import DeclarationConflict  # noqa: E402
+from infra.core.errors import ConfigError, DeclarationConflict  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
 from infra.observability import logging, outage_tracker, outages, telemetry, tracing  # noqa: E402
-from infra.programme.faults import ProgrammeError  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.service.requirements import check_requirements  # noqa: E402
 from infra.transport.workers import container_config  # noqa: E402
@@ -72,7 +71,7 @@ class Runner:
         ]
         self._stop = eventlet.Event()
         self._failed = False
-        self._programme_error: ProgrammeError | None = None
+        self._config_error: ConfigError | None = None
         self.refusals: list[str] = []
         """Why services stopped, if their queue or exchange already exists with other settings."""
 
@@ -98,8 +97,8 @@ class Runner:
         self._shut_down()
         for thread in threads:
             thread.kill()
-        if self._programme_error:
-            raise self._programme_error
+        if self._config_error:
+            raise self._config_error
         return 1 if self._failed else 0
 
     def _start(self, container: ServiceContainer) -> None:
@@ -118,9 +117,9 @@ class Runner:
             container.wait()
         except DeclarationConflict as error:
             self._remove(container, str(error))
-        except ProgrammeError as error:
+        except ConfigError as error:
             # The database was unavailable at the start, so the check came late.
-            self._programme_error = error
+            self._config_error = error
             self._request_stop()
         except Exception:
             # Exit so that the supervisor restarts the process. Otherwise it would still look

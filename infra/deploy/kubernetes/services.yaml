@@ -65,7 +65,7 @@ items:
               fsGroup: 10001
               seccompProfile: {type: RuntimeDefault}
           # The old pods keep running during the migration, because migrations are backward compatible.
-          initContainers: &migrate
+          initContainers:
             - <<: &container
                 image: samtal
                 envFrom:
@@ -82,10 +82,12 @@ items:
                   requests: {cpu: 100m, memory: 256Mi}
                   limits: {memory: 512Mi}
               name: migrate
-              args: [samtal, migrate, --service, $(SERVICE)]
+              args: &migrate_args [samtal, migrate, --service, $(SERVICE)]
               env:
                 - &name {name: SERVICE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}}
                 - &service_key {name: SAMTAL_SERVICE_KEY_FILE, value: /run/secrets/service_key}
+                # A migration of the register may rewrite encrypted data.
+                - &data_key {name: SAMTAL_DATA_KEY_FILE, value: /run/secrets/data_key}
           containers:
             # kustomize ignores nested YAML merge keys, so each container merges both anchors itself.
             - <<:
@@ -104,7 +106,7 @@ items:
                 - *name
                 - &listen {name: SAMTAL_LISTEN_ADDRESS, value: "0.0.0.0:8000"}
                 - *service_key
-                - &data_key {name: SAMTAL_DATA_KEY_FILE, value: /run/secrets/data_key}
+                - *data_key
           volumes:
             - &tmp {name: tmp, emptyDir: {}}
             - {name: secrets, secret: {secretName: membership}}
@@ -127,7 +129,7 @@ items:
         metadata: {labels: {app: campaign, tier: service}, annotations: *scraped}
         spec:
           <<: *pod
-          initContainers: *migrate
+          initContainers: &migrate [{<<: *container, name: migrate, args: *migrate_args, env: [*name, *service_key]}]
           containers: [{<<: [*container, *service], env: [*name, *listen, *service_key, *data_key]}]
           volumes: [*tmp, {name: secrets, secret: {secretName: campaign}}]
   - apiVersion: v1

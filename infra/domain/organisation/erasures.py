@@ -10,10 +10,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
+from infra.database.needed_columns import USED_BY
 
 
 class ErasedMember(Base):
     __tablename__ = "erased_member"
+    __table_args__ = ({"info": {USED_BY: ("access", "mail")}},)
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
 

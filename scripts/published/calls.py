@@ -1,4 +1,4 @@
-"""Records the RPC calls between services, and finds changes that would break a released version.
+"""Records the RPC calls between services, and finds changes that would break an older replica.
 
 Either side of a call may be the older one, so the only allowed change is a new optional field.
 """
@@ -17,6 +17,7 @@ from infra.transport.rabbitmq.topology import INTERNAL_PREFIX
 from infra.validation.schema import schema_of
 from samtal.installation.run import service_class
 from scripts.published.compatibility import ANNOTATIONS
+from scripts.published.formats import HOW_TO_WITHDRAW
 from scripts.published.schema import CONVERTER, Schema
 
 RECORDED = re.compile(r"^call (\S+) (.+)$", re.MULTILINE)
@@ -52,14 +53,14 @@ def record_lines(parts: Parts) -> list[str]:
 
 
 def breaking_changes(record: str, current: Parts) -> Iterator[str]:
-    """Yield a message for each change that breaks a call in the text of a release's record."""
-    released = dict(RECORDED.findall(record))
-    for path, was in released.items():
+    """Yield a message for each change that breaks a call in the text of a format's record."""
+    recorded = dict(RECORDED.findall(record))
+    for path, was in recorded.items():
         now = _text(current[path]) if path in current else "gone"
         if now != was:
-            yield f"{path} was {was} and is {now}. Put it back, and add a field or call beside it."
+            yield f"{path} was {was} and is {now}. {HOW_TO_WITHDRAW}"
     for path, part in current.items():
-        if path not in released and path.rpartition(".")[0] in released and part["required"]:
+        if path not in recorded and path.rpartition(".")[0] in recorded and part["required"]:
             yield f"{path} is new and required, but older services omit it. Give it a default."
 
 

@@ -13,7 +13,7 @@ from scripts.published.schema import Schema
 ANNOTATIONS = ("$schema", "title", "description", "examples")
 """JSON Schema keywords that can change without breaking compatibility."""
 
-REMEDY = "Put it back, and publish the change as a new version beside this one."
+REMEDY = "Put it back, and publish the change as a new version, since feeds keep the old events."
 
 
 def breaking_changes(published: Mapping[str, Schema], current: Mapping[str, Schema]) -> list[str]:
@@ -24,12 +24,12 @@ def breaking_changes(published: Mapping[str, Schema], current: Mapping[str, Sche
             changes = _compare(schema, current[event_type])
             messages += [f"{event_type}: {change}" for change in changes]
         else:
-            messages.append(f"{event_type} is gone. Put it back: other systems subscribe to it.")
+            messages.append(f"{event_type} is gone. Put it back: the feeds keep its events.")
     return messages
 
 
 def record_lines(kind: str, schemas: Mapping[str, Schema]) -> list[str]:
-    """Return one line per event type for a release's record: `KIND TYPE SCHEMA`."""
+    """Return one line per event type for a record: `KIND TYPE SCHEMA`."""
     return [
         f"{kind} {event_type} {json.dumps(_constraints(schema), sort_keys=True)}"
         for event_type, schema in sorted(schemas.items())
@@ -37,7 +37,7 @@ def record_lines(kind: str, schemas: Mapping[str, Schema]) -> list[str]:
 
 
 def recorded_schemas(kind: str, record: str) -> dict[str, Schema]:
-    """Return the schema of each event type in a release's record whose line begins with `kind`."""
+    """Return the schema of each event type in a record whose line begins with `kind`."""
     lines = re.findall(rf"^{kind} (\S+) (.+)$", record, re.MULTILINE)
     return {event_type: json.loads(schema) for event_type, schema in lines}
 

@@ -11,8 +11,10 @@ from samtal.feeds.catalogue import all_event_classes, public_event_classes, summ
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import (
     asyncapi,
+    compatibility,
     events_markdown,
     field_limits,
+    formats,
     goal_definitions,
     guides,
     log_events,
@@ -24,6 +26,9 @@ from scripts.published.schema import Schema
 SCHEMAS = Path("docs/events")
 OPERATING = Path("docs/operating/monitor.md")
 GOALS = Path("docs/goals.md")
+COMPATIBILITY = Path("docs/compatibility.md")
+STORED_EVENTS = formats.FOLDER / "events.txt"
+"""The schema of every event, also of those that are newer than the newest format."""
 DEMO_CATALOGUE = Path("web/demo/events/catalogue.json")
 """The list of events that the demo shows, since an installation does not contain `docs/`."""
 START_OF_PART = "<!-- made by scripts/generate-documents -->"
@@ -66,12 +71,23 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         },
         Path("docs/events.md"): events_markdown.page(events, by_type),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
+        STORED_EVENTS: "\n".join([*compatibility.record_lines("stored", schemas()), ""]),
         **_pages_with_tables(root),
         **_service_readmes(root),
         **guides.generate(),
         **field_limits.generate(),
         DEMO_CATALOGUE: _to_json(catalogue),
     }
+
+
+def unreadable_events(root: Path) -> list[str]:
+    """Return a message for each change to the code that makes an event in a feed unreadable."""
+    stored = (root / STORED_EVENTS).read_text(encoding="utf-8")
+    problems = compatibility.breaking_changes(
+        compatibility.recorded_schemas("stored", stored), schemas()
+    )
+    exception = f"If that is not on main yet, first run: git checkout main -- {STORED_EVENTS}"
+    return [*problems, exception] if problems else []
 
 
 def stale(root: Path, files: dict[Path, str]) -> list[Path]:
@@ -94,7 +110,9 @@ def _pages_with_tables(root: Path) -> dict[Path, str]:
     operating = _replace_part(operating, "log events", log_events.markdown_table())
     goals = (root / GOALS).read_text(encoding="utf-8")
     goals = _replace_part(goals, "goals", goal_definitions.goals_table())
-    return {OPERATING: operating, GOALS: goals}
+    promises = (root / COMPATIBILITY).read_text(encoding="utf-8")
+    promises = _replace_part(promises, "formats", formats.markdown_table(root))
+    return {OPERATING: operating, GOALS: goals, COMPATIBILITY: promises}
 
 
 def _service_readmes(root: Path) -> dict[Path, str]:

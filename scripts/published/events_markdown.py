@@ -24,7 +24,7 @@ records, see [Keep a copy](keep-a-copy.md).
 | --- | --- | --- |
 """
 EXPLANATION = """
-The services also exchange internal events, which cannot be granted and may change in any release.
+The services also exchange internal events, which cannot be granted.
 
 `scripts/generate-documents` makes this page from the events' classes. For machines, there are
 [asyncapi.yaml](asyncapi.yaml), which also says which of Samtal's services read each event, and a
@@ -46,8 +46,8 @@ Ignore fields that you do not know, and accept values that you do not know. Any 
 published as a new version. It has the routing key `<event>.v2` and its own schema, and the first
 version is still published beside it.
 
-`make check` compares the code with the schemas that each release has recorded,
-and refuses changes that break them. An event or a field that is in no release may still change.
+`make check` compares the code with the schema of every event that has been on `main`,
+and refuses changes that break them.
 
 ## Corrections
 

@@ -23,8 +23,11 @@ def published_names() -> Iterator[str]:
         yield from _api_names(service, openapi.document(service_class(service), stable=True))
     yield from (f"error {code}" for code in ERROR_CODES)
     yield from (f"metric {metric.name}" for metric in metric_names.metrics())
-    yield from (f"lock {lock.name} {lock.value}" for lock in AdvisoryLock)
     yield from _command_names("samtal", cli)
+
+
+def lock_lines() -> list[str]:
+    return [f"lock {lock.name} {lock.value}" for lock in AdvisoryLock]
 
 
 def _api_names(service: str, document: dict[str, Any]) -> Iterator[str]:

@@ -1,12 +1,8 @@
-"""Checks that a broker permission is withdrawn only after a release has stopped using it."""
+"""Lists the broker permissions that a format's record has."""
 
 import re
-from collections.abc import Collection, Iterator
 
 from samtal.broker.broker_definitions import own_users
-
-SURVIVED_BY: dict[str, str] = {}
-"""Maps each withdrawn permission's recorded line to the first release that works without it."""
 
 
 def record_lines() -> set[str]:
@@ -24,16 +20,6 @@ def record_lines() -> set[str]:
                 f"permission {user.name} {kind} {alternative}" for alternative in _expand(pattern)
             )
     return lines
-
-
-def early_withdrawals(record: str, releases: Collection[str]) -> Iterator[str]:
-    granted = record_lines()
-    for line in re.findall(r"(?m)^permission .*", record):
-        if line not in granted and SURVIVED_BY.get(line) not in releases:
-            yield (
-                f"{line}: a released version may need it. Keep it until a release works without "
-                "it, and then name that release in SURVIVED_BY in scripts/published/permissions.py."
-            )
 
 
 def _expand(pattern: str) -> set[str]:

@@ -271,11 +271,9 @@ def test_local_changes_are_never_lost(clone: Clone) -> None:
     assert units.read_text() == "ours"
 
 
-def test_release_that_a_migration_relies_on_is_not_skipped(clone: Clone) -> None:
-    needed = clone.publish({"docs/releases/1.1.0.txt": ""})
-    newest = clone.publish(
-        {"services/mail/migrations/versions/0003.py": 'survived_by = "v1.1.0"\n'}
-    )
+def test_format_that_a_migration_relies_on_is_not_skipped(clone: Clone) -> None:
+    needed = clone.publish({"docs/releases/3.txt": ""})
+    newest = clone.publish({"services/mail/migrations/versions/0003.py": 'survived_by = "v3"\n'})
     assert f"with scripts/upgrade {needed}" in clone.upgrade(ok=False)
     clone.upgrade(needed)
     clone.upgrade()

@@ -138,7 +138,7 @@ def test_compatible_change_is_allowed(kind: str) -> None:
 def test_removing_event_is_breaking_but_adding_is_not() -> None:
     found = {TYPE: schema.of(ThingHappened)}
     assert breaking_changes(found, {}) == [
-        f"{TYPE} is gone. Put it back: other systems subscribe to it."
+        f"{TYPE} is gone. Put it back: the feeds keep its events."
     ]
     assert breaking_changes({}, found) == []
 

@@ -92,9 +92,10 @@ def tree(tmp_path: Path) -> Path:
     """A temporary copy of the generated documents."""
     for folder in (documents.SCHEMAS, documents.OPERATING.parent, documents.DEMO_CATALOGUE.parent):
         shutil.copytree(PROJECT / folder, tmp_path / folder)
-    for name in ("docs/events.md", "docs/asyncapi.yaml", "docs/goals.md"):
+    for name in ("docs/events.md", "docs/asyncapi.yaml", "docs/goals.md", documents.COMPATIBILITY):
         shutil.copy(PROJECT / name, tmp_path / name)
-    shutil.copytree(PROJECT / "web/help", tmp_path / "web/help")
+    for folder in ("web/help", "docs/releases"):
+        shutil.copytree(PROJECT / folder, tmp_path / folder)
     return tmp_path
 
 
@@ -109,13 +110,23 @@ def change_fields(root: Path, change: Callable[[dict[str, Any]], object]) -> Non
     (root / SCHEMA).write_text(json.dumps(schema), "utf-8")
 
 
-def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
-    change_fields(tree, lambda fields: fields.update(former_name=fields.pop("completed_on")))
-    shutil.copy(tree / SCHEMA, tree / OBSOLETE)
+@pytest.mark.parametrize(
+    ("now", "stored", "said"),
+    [
+        ('"completed_on"', '"former_name"', "former_name is gone"),
+        ("campaign.area_assigned.v1", "campaign.former_name.v1", "former_name.v1 is gone"),
+    ],
+)
+def test_event_that_has_been_on_main_must_stay_readable(
+    tree: Path, now: str, stored: str, said: str
+) -> None:
+    path = tree / documents.STORED_EVENTS
+    recorded = path.read_text("utf-8").replace(now, stored)
+    path.write_text(recorded, "utf-8")
     status, output = generate(tree)
-    assert status == 0
-    assert output == f"written: {SCHEMA}\ndeleted: {OBSOLETE}\n"
-    assert not (tree / OBSOLETE).exists()
+    assert status == 1
+    assert said in output
+    assert path.read_text("utf-8") == recorded
 
 
 def test_new_readme_gets_the_events_of_its_service(tree: Path) -> None:

@@ -1,39 +1,35 @@
 """`scripts/release` records published names and events, and refuses a change that breaks one."""
 
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
 
+from scripts.published import formats
 from tests.samtal import in_process
-from tests.support.process import PROJECT
 
 pytestmark = pytest.mark.slow
 
 
-def release(root: Path, version: str, *options: str) -> tuple[int, str]:
-    (root / "pyproject.toml").write_text(f'[project]\nversion = "{version}"\n', encoding="utf-8")
-    return in_process.script("release", *options, root)
+@pytest.fixture
+def root(tmp_path: Path) -> Path:
+    """A repository whose format 1 has published nothing."""
+    (tmp_path / "docs/releases").mkdir(parents=True)
+    (tmp_path / "docs/releases/1.txt").touch()
+    (tmp_path / "CHANGELOG.md").touch()
+    git = ["git", "-C", tmp_path, "-c", "user.name=Test", "-c", "user.email=test@example.se"]
+    subprocess.run([*git, "init", "--quiet"], check=True)
+    subprocess.run([*git, "commit", "--quiet", "--allow-empty", "--message", "Start"], check=True)
+    return tmp_path
 
 
-def test_development_version_needs_no_record_and_gets_none(tmp_path: Path) -> None:
-    status, output = release(tmp_path, "1.0.0.dev0", "--check")
-    assert status == 0
-    assert output == ""
-    status, output = release(tmp_path, "1.0.0.dev0")
-    assert status == 1
-    assert (tmp_path / "docs").exists() is False
-    assert "is a development version" in output
-
-
-def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
-    (tmp_path / "services").symlink_to(PROJECT / "services")
-    status, output = release(tmp_path, "1.0.0")
-    assert status == 0
-    assert output == "written: docs/releases/1.0.0.txt\n"
-    record = tmp_path / "docs" / "releases" / "1.0.0.txt"
-    text = record.read_text(encoding="utf-8")
+def test_next_format_is_recorded_with_its_commit(root: Path) -> None:
+    assert in_process.script("release", root) == (0, "written: docs/releases/2.txt\n")
+    text = formats.read_records(root)[2]
+    commit = subprocess.check_output(["git", "-C", root, "rev-parse", "HEAD"], text=True)
     for line in (
+        f"commit {commit}",
         "operation campaign log_conversation POST /conversations",
         "parameter campaign list_conversations unit",
         "field campaign ConversationRequest arena",
@@ -48,18 +44,33 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
     ):
         assert f"\n{line}" in text
 
-    # The record now says that 1.0.0 had another name for a field of this event.
+
+def test_each_kind_of_broken_promise_is_reported_until_it_is_settled(
+    root: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    in_process.script("release", root)
+    text = formats.read_records(root)[2]
     (event,) = re.findall(r"event campaign.conversation_logged.v1 .*", text)
     text = text.replace(event, event.replace('"count"', '"number"'))
-    text += "stored campaign.removed.v1 {}\npermission mail read ^gone$\n"
-    record.write_text(text + "setting SAMTAL_GONE\ncall mail.gone {}\n", encoding="utf-8")
-    status, output = release(tmp_path, "1.1.0", "--check")
-    gone, call, permission, renamed, required, unrecorded = output.splitlines()
+    text += "stored campaign.removed.v1 {}\npermission mail read ^gone$\nlock GONE 1\n"
+    text += "setting SAMTAL_GONE\ncall mail.gone {}\n"
+    (root / "docs/releases/2.txt").write_text(text, encoding="utf-8")
+
+    status, output = in_process.script("release", root)
+
+    gone, renamed, required, removed, call, permission, lock = output.splitlines()
     assert status == 1
-    assert gone.startswith("setting SAMTAL_GONE: was published with 1.0.0.")
+    assert list(formats.read_records(root)) == [1, 2]
+    assert gone.startswith("setting SAMTAL_GONE: was published with format 2")
     assert renamed.startswith("campaign.conversation_logged.v1: number is gone")
-    assert call.startswith("mail.gone was {} and is gone.")
-    assert permission.startswith("permission mail read ^gone$: a released version may need it.")
-    assert "new version" in renamed
     assert required.startswith("campaign.conversation_logged.v1: count is new and required")
-    assert unrecorded.startswith("1.1.0 has no record.")
+    assert removed.startswith("campaign.removed.v1 is gone")
+    assert call.startswith("mail.gone was {} and is gone.")
+    assert permission.startswith("permission mail read ^gone$: the previous version may need it.")
+    assert lock.startswith("lock GONE 1: the previous version may need it.")
+
+    (root / "CHANGELOG.md").write_text("## From format 2\n\n- Unset `SAMTAL_GONE`.\n", "utf-8")
+    withdrawn = ("call mail.gone", "permission mail read ^gone$", "lock GONE")
+    monkeypatch.setattr(formats, "SURVIVED_BY", dict.fromkeys(withdrawn, 2))
+    _, output = in_process.script("release", "--check", root)
+    assert output.splitlines() == [renamed, required, removed]

@@ -7,7 +7,7 @@ CHAOS_ARGS ?=
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
-.PHONY: kubernetes chaos lost-machine check format bench docs pictures release-backup audit lock clean
+.PHONY: kubernetes chaos lost-machine check format bench docs pictures record-format audit lock clean
 .DEFAULT_GOAL := help
 
 ##@ Every day
@@ -97,8 +97,14 @@ docs: setup ## build the documentation site in build/site
 pictures: setup ## take and compress the documentation's screenshots, while make run is running
 	@.venv/bin/python -m tests.web.pictures
 
-release-backup: setup ## store a backup of a new release, which the tests of later versions restore
-	@.venv/bin/pytest --quiet tests/samtal/backup/store_backup.py
+# The record comes after the backup, which is the step that may fail.
+record-format: setup ## record this commit as the next format: its names, and a backup that later versions must open
+	@test -z "$$(git status --porcelain)" || { echo "A format is a commit. Commit or remove your changes first."; exit 1; }
+	@.venv/bin/python scripts/release --check
+	@.venv/bin/python scripts/check-migrations
+	@.venv/bin/pytest --quiet tests/samtal/backup/formats/store.py
+	@.venv/bin/python scripts/release
+	@.venv/bin/python scripts/generate-documents
 
 audit: setup ## look for known advisories in the locked dependencies; needs the internet
 	@scripts/audit

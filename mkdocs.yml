@@ -99,6 +99,7 @@ nav:
           - operating/runbook.md
       - Reference:
           - operating/configure.md
+          - compatibility.md
       - Explanation:
           - security.md
   - Integrators:
@@ -128,8 +129,9 @@ nav:
           - contributing/add-a-service.md
           - contributing/nameko.md
           - contributing/write-a-migration.md
+          - contributing/record-a-format.md
           - contributing/make-a-release.md
-          - before-the-first-release.md
+          - before-a-pilot.md
       - Reference:
           - contributing/layout.md
           - style.md

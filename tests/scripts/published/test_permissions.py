@@ -1,4 +1,4 @@
-"""A broker permission can be added at once, but withdrawn only after a format has stopped using it."""
+"""A broker permission is withdrawn only after a format has stopped using it."""
 
 import pytest
 

@@ -46,8 +46,9 @@ def test_removed_name_needs_one_step(removed: str, step: str) -> None:
     ids=["other steps", "an earlier format"],
 )
 def test_mention_elsewhere_is_no_step(changelog: str) -> None:
-    assert missing("Point due", changelog) == [
+    [message] = missing("Point due", changelog)
+    assert message == (
         "field metrics Point due: was published with format 2, and is gone. If users gain by that, "
         'give its upgrade step under "From format 2" in CHANGELOG.md, quoting `Point` `due`. '
         "Otherwise undo the change."
-    ]
+    )

@@ -76,7 +76,13 @@ def ask(api: Api, question: Question, stored_at: datetime) -> Any:
     response = api.send(op, question["path"], query=question["query"])
     if not response.ok:
         return {"refused": response.text}
-    return _without_present(response.json(), stored_at)
+    answer = response.json()
+    # Where a page ends can depend on the database, so all pages are compared as one.
+    while "cursor" in op.query and answer["next"]:
+        query = question["query"] | {"cursor": answer["next"]}
+        page = api.send(op, question["path"], query=query).json()
+        answer |= {"items": answer["items"] + page["items"], "next": page["next"]}
+    return _without_present(answer, stored_at)
 
 
 def _without_present(value: Any, stored_at: datetime) -> Any:

@@ -18,6 +18,7 @@ from tests.contract.seeded_data import SeededData
 from tests.contract.seeded_data.values import RECENT, TODAY
 from tests.contract.test_events import drive
 from tests.contract.valid_requests import ask
+from tests.membership.client import PURPOSE, Client
 from tests.samtal.backup.formats.clocks import clock_from
 from tests.samtal.backup.installation import BRANCH, Installation
 from tests.support.answer_links import database_of
@@ -27,13 +28,13 @@ YEARS_AGO = timedelta(days=800)
 
 
 def live_through_the_past(samtal: Installation) -> None:
-    """log_expiry and access_log_gap: somebody was registered years ago, before a restore."""
+    """log_expiry and access_log_gap: a member's details were read years ago, before a restore."""
     with clock_from(clock.now() - YEARS_AGO, samtal):
         with samtal.running() as system:
             system.settle()
-            member = {"unit": BRANCH, "joined_on": str(clock.today()), "source": "digital"}
-            response = system.call("POST", "membership", "/members", member | {"name": "Ada Tid"})
-            assert response.ok, response.text
+            membership = Client.of(system.running["membership"])
+            member = membership.post_member(name="Ada Tid", joined_on=str(clock.today()))
+            membership.get(f"/members/{member['id']}/export", None, PURPOSE)
             system.settle_mail()
         backup = samtal.home.with_name("past.backup")
         samtal.samtal("backup", backup)
@@ -84,7 +85,7 @@ def _guests(seeded: SeededData) -> None:
 def _merged_officer(seeded: SeededData) -> None:
     """officer_name, retired_number and moved_record: the duplicate has things of its own."""
     duplicate = seeded.membership.member(member_number="9001")
-    role = {"member_id": duplicate, "unit": seeded.home, "role": "mentor"}
+    role = {"member_id": duplicate, "unit": seeded.home, "role": "study_organiser"}
     seeded.membership.write("POST", "/roles", role | {"started_on": str(RECENT)})
     seeded.api.system.settle()
     seeded.training.offer(member_id=duplicate)

@@ -123,10 +123,11 @@ export class Submission {
 }
 
 /**
+ * Adds that the later edits were not saved. A `change` returns this if the user has edited a value that is fixed.
  * @param {MutationResult | undefined} result
  * @returns {MutationResult}
  */
-const withFinalNotice = (result) => ({
+export const withFinalNotice = (result) => ({
   ...result,
   successMessage: `${t("form.first_is_final")} ${result?.successMessage ?? ""}`.trim(),
   isIncomplete: true,

@@ -90,18 +90,21 @@ export class Values {
    * changes the day. `changes` has the name and the day, and `earlier` has only the day.
    * @template {Record<string, unknown>} T
    * @param {(values: Values) => T} toBody Builds the whole body.
-   * @returns {{changes: Partial<T>, earlier: Partial<T>}}
+   * @returns {{changes: Partial<T>, earlier: Partial<T>, replaced: Partial<T>}} `replaced` has the stored value of each change.
    */
   diff(toBody) {
     const bodyOf = (/** @type {ValueMap} */ values) => toBody(new Values(values, { ids: this.#ids }));
     const body = toBody(this);
     const stored = bodyOf(this.#stored);
     const original = bodyOf(this.#original);
-    /** @type {{changes: Partial<T>, earlier: Partial<T>}} */
-    const result = { changes: {}, earlier: {} };
+    /** @type {{changes: Partial<T>, earlier: Partial<T>, replaced: Partial<T>}} */
+    const result = { changes: {}, earlier: {}, replaced: {} };
     for (const name in body) {
       if (body[name] === undefined) continue;
-      if (!isSame(body[name], stored[name])) result.changes[name] = body[name];
+      if (!isSame(body[name], stored[name])) {
+        result.changes[name] = body[name];
+        result.replaced[name] = stored[name];
+      }
       if (!isSame(body[name], original[name])) result.earlier[name] = original[name];
     }
     return result;

@@ -280,6 +280,8 @@ if __name__ == "__main__":
         import_module("tests.support.job_control").install()
         if process.SHARED_VARIABLE in os.environ:
             _read_files_in_process()
+        if process.STORED_STATE_VARIABLE in os.environ:
+            import_module("tests.web.actions.harness.stored_state").install()
         if process.CACHED_FILES_VARIABLE in os.environ:
             import_module("services.access.pages.files").HEADERS["Cache-Control"] = "max-age=86400"
     if sys.argv[0] == "samtal":

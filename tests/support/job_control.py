@@ -11,7 +11,8 @@ nothing to do.
 
 import os
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, contextmanager
 from typing import Any
 
 import eventlet
@@ -33,6 +34,9 @@ RARE_JOB_SECONDS = 600
 
 NEVER_SECONDS = 24 * 3600
 
+HANDLERS: dict[str, Callable[[bytes], bytes]] = {}
+"""Further requests that the process answers, by their paths."""
+
 _names: dict[Timer, set[str]] = {}
 _locks: dict[Timer, Semaphore] = {}
 _start_timer = Timer.start
@@ -46,6 +50,25 @@ def install() -> None:
     if port := os.getenv(JOBS_PORT_VARIABLE):
         listener = eventlet.listen(("127.0.0.1", int(port)))
         eventlet.spawn(eventlet.wsgi.server, listener, _answer, log_output=False)
+
+
+def run_jobs(names: Iterable[str]) -> None:
+    for name in names:
+        jobs = [job for job in _names if name in _names[job]]
+        for job in sorted(jobs, key=lambda job: job.method_name):
+            _run_in_turn(job)
+
+
+@contextmanager
+def jobs_paused() -> Iterator[None]:
+    with ExitStack() as stack:
+        for lock in _locks.values():
+            stack.enter_context(lock)
+        yield
+
+
+def containers() -> list[Any]:
+    return list({job.container.service_name: job.container for job in _names}.values())
 
 
 def _start(job: Timer) -> None:
@@ -67,6 +90,10 @@ def _run_in_turn(job: Timer) -> None:
 
 
 def _answer(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]:
+    if handler := HANDLERS.get(request["PATH_INFO"]):
+        answer = handler(request["wsgi.input"].read())
+        respond("200 OK", [])
+        return [answer]
     if request["PATH_INFO"] != "/clock":
         return _run_named_jobs(request, respond)
     unix_time = float(request["wsgi.input"].read())
@@ -78,11 +105,9 @@ def _answer(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]
 
 def _run_named_jobs(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]:
     for name in request["wsgi.input"].read().decode().split():
-        jobs = [job for job in _names if name in _names[job]]
-        if "." in name and not jobs:
+        if "." in name and not any(name in known for known in _names.values()):
             respond("404 Not Found", [])
             return [f"This process has no job named {name}.".encode()]
-        for job in sorted(jobs, key=lambda job: job.method_name):
-            _run_in_turn(job)
+        run_jobs([name])
     respond("200 OK", [])
     return []

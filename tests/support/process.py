@@ -40,6 +40,10 @@ CACHED_FILES_VARIABLE = "TEST_CACHED_FILES"
 CACHED_FILES = {CACHED_FILES_VARIABLE: "1"}
 """The environment in which browsers need not revalidate a page's files, for tests of many loads."""
 
+STORED_STATE_VARIABLE = "TEST_STORED_STATE"
+STORED_STATE = {STORED_STATE_VARIABLE: "1"}
+"""The environment in which a test can read and put back all that is stored."""
+
 
 def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) -> dict[str, str]:
     """The environment of a Samtal process, without the caller's own SAMTAL_ variables."""

@@ -32,6 +32,7 @@ POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 PHONE: ViewportSize = {"width": 320, "height": 568}
 DESK: ViewportSize = {"width": 1280, "height": 800}
+EXPECT_TIMEOUT_MS = 120_000
 STORAGE = "local_storage,indexeddb,cache_storage,service_workers"
 
 RUN_AXE = """async (tags) => {
@@ -49,7 +50,7 @@ _authenticators: dict[Page, list[CDPSession]] = {}
 
 @pytest.fixture(scope="package")
 def playwright() -> Iterator[Playwright]:
-    expect.set_options(timeout=120_000)
+    expect.set_options(timeout=EXPECT_TIMEOUT_MS)
     with sync_playwright() as running:
         yield running
 
@@ -62,7 +63,7 @@ def browser(playwright: Playwright) -> Iterator[Browser]:
     browser.close()
 
 
-def _open_page(browser: Browser, site: str, **options: Any) -> Page:
+def open_page(browser: Browser, site: str, **options: Any) -> Page:
     phone = {"locale": "sv-SE", "viewport": PHONE, "timezone_id": "America/Los_Angeles"}
     page = browser.new_context(base_url=site, **phone | options).new_page()
     page.set_default_timeout(60_000)
@@ -70,7 +71,7 @@ def _open_page(browser: Browser, site: str, **options: Any) -> Page:
 
 
 @contextmanager
-def _without_script_errors(page: Page) -> Iterator[None]:
+def without_script_errors(page: Page) -> Iterator[None]:
     errors: list[str] = []
 
     def note_error(error: Error) -> None:
@@ -87,7 +88,7 @@ def _without_script_errors(page: Page) -> Iterator[None]:
     assert errors == []
 
 
-def _reset(page: Page, site: str) -> None:
+def reset_page(page: Page, site: str) -> None:
     """Make the page forget everything but the application's cached files."""
     for tab in page.context.pages[1:]:
         tab.close()
@@ -113,11 +114,11 @@ def _reused_page(browser: Browser, site: str) -> Iterator[Page]:
         for spare in _spare_pages.pop(other):
             spare.context.close()
     spares = _spare_pages.get(site)
-    page = spares.pop() if spares else _open_page(browser, site)
+    page = spares.pop() if spares else open_page(browser, site)
     with ExitStack() as on_failure:
         on_failure.callback(page.context.close)
         yield page
-        _reset(page, site)
+        reset_page(page, site)
         on_failure.pop_all()
     _spare_pages.setdefault(site, []).append(page)
 
@@ -136,9 +137,9 @@ def new_page(
         if reuse and not options:
             page = stack.enter_context(_reused_page(browser, site_of(system)))
         else:
-            page = _open_page(browser, site_of(system), **options)
+            page = open_page(browser, site_of(system), **options)
             stack.enter_context(page.context)
-        with _without_script_errors(page):
+        with without_script_errors(page):
             yield page
 
 

@@ -1,0 +1,32 @@
+"""What the comparison leaves out, and why.
+
+A name is "service.table" or "service.table.column", and `*` stands for any text. A key of a JSON
+value, encrypted or not, counts as a column.
+"""
+
+ALWAYS = {
+    "*.cursor": "How far events are read follows from the feeds, which are compared.",
+    "*.processed_events": "As the cursor.",
+    "*.feed_head": "As the cursor.",
+    "*.feed.position": "The handlers of different events run in any order.",
+    "*.tree_version": "It is a random number, which only tells caches that the units changed.",
+    "*.attempt": "A rate limit counts requests, also repeated ones.",
+    "membership.access_log": "The page reads again after a failure, and each reading is logged.",
+    "membership.unchecked_reading": "As the access log.",
+    "access.person_session.active_at": "Any request of the page prolongs the session.",
+    "access.challenge": "The page asks for one before it knows whether it is needed.",
+    "metrics.scoreboard_version": "It counts batches of events, whose sizes vary.",
+}
+"""What reading or retrying changes."""
+
+HISTORY = {
+    "*.feed": "The edit has an event of its own. What the events lead to is compared.",
+    "*.change_entry": "The edit is a change of its own.",
+    "membership.audit_entry": "As the change log.",
+    "*.revision": "The edit is a revision of its own.",
+    "*.version": "As the revision.",
+    "*.changed_at": "Only what has been changed has this time.",
+    "*.updated_at": "As `changed_at`.",
+    "*.request_digest": "It recognises a repetition of the first version.",
+}
+"""What may also differ when an edit follows a stored first version, and is not part of it."""

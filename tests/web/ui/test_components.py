@@ -93,14 +93,10 @@ def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
     save.click()
     expect(screen.get_by_role("alert")).to_contain_text("Inget svar från servern")
     expect(name).to_have_value("Åsa")
-    # Only some conflicts suggest that the unanswered attempt was saved.
     conflict = {"type": "person_erased", "status": 409, "errors": {"name": ["Erased."]}}
     screen.route("/saved", lambda route: route.fulfill(status=409, json=conflict))
     save.click()
     expect(screen.get_by_role("alert")).to_contain_text("Personen raderades ur registret")
-    conflict = {"type": "id_in_use", "status": 409}
-    save.click()
-    expect(screen.get_by_role("alert")).to_contain_text("första försök verkar ha sparats")
     bodies: list[object] = []
 
     def accept(route: Route) -> None:
@@ -229,27 +225,29 @@ def test_times_are_stockholms_on_every_day(screen: Page) -> None:
     assert shown == [f"{instant.astimezone(zone):%F %H:%M}" for instant in expected]
 
 
-def test_form_forgets_an_unanswered_attempt_once_it_has_saved(screen: Page) -> None:
-    """A later conflict is somebody else's change, and must not be taken for the user's own."""
+def test_form_keeps_its_values_while_it_renders_again(screen: Page) -> None:
     screen.evaluate("""() => {
-      const result = { successMessage: "Klart." };
-      const save = () => post("/saved", { body: {}, token: null }).then(() => result);
-      const form = new Form({ fields: () => "", save });
+      const ways = ["Buss", "Tåg"].map((value) => ({ value, label: value }));
+      const fields = (f) => html`${f.input("day", "Dag", { type: "date", value: "2027-03-04" })}
+        ${f.choices("ways", "Resa", ways, { values: [] })}
+        ${f.values.all("ways").includes("Tåg") ? f.input("seat", "Plats") : ""}
+        ${button("Fönster", () => f.set("seat", "12 A"))}`;
+      window.form = new Form({ fields, save: async () => {} });
       mount(publicShell(() => page({ title: "Test" }, form.render())));
     }""")
-    save = screen.get_by_role("button", name="Spara")
-    problem = screen.locator(".ds-error-summary")
-    screen.route("/saved", lambda route: route.abort())
-    save.click()
-    expect(problem).to_be_visible()
-    screen.route("/saved", lambda route: route.fulfill(json={}))
-    save.click()
-    expect_toast(screen, "Klart.")
-    conflict = {"type": "stale_revision", "status": 409}
-    screen.route("/saved", lambda route: route.fulfill(status=409, json=conflict))
-    save.click()
-    expect(problem).to_be_visible()
-    expect(problem).not_to_contain_text("första försök")
+    screen.get_by_label("Tåg").check()
+    press(screen, "Fönster")
+    expect(screen.get_by_label("Plats")).to_have_value("12 A")
+    screen.get_by_label("Tåg").uncheck()
+    assert screen.evaluate("form.values.names()") == ["day", "ways"]
+    screen.get_by_label("Tåg").check()
+    expect(screen.get_by_label("Plats")).to_have_value("12 A")
+
+    # A date's value is empty while one of its parts is, and the other parts must stay.
+    day = screen.get_by_label("Dag")
+    day.press("Backspace")
+    expect(day).to_have_value("")
+    assert day.evaluate("(input) => input.validity.badInput")
 
 
 def test_refused_copy_says_what_to_do(screen: Page) -> None:

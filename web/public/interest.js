@@ -45,56 +45,107 @@ import {
 const STEP = { first: null, callForm: "call", thanks: "asked" };
 
 /**
- * A request that got no response, and may have been saved all the same. `content` is its JSON.
- *
- * @type {stored.Memory<{id: string, token: string, content: string}>}
+ * @typedef {object} Attempt
+ * @property {Omit<Membership["InterestRequest"], "id" | "token">} request What the visitor has entered.
+ * @property {{id: string, token: string, replaces: string | null}} keys
+ * @property {Omit<Receipt, "token" | "wantsMail">} receipt
  */
-const unanswered = new stored.Memory("sessionStorage", "unanswered");
 
 /**
- * Sends a request so that the visitor counts once, even if an earlier try is unanswered. An unchanged request reuses
- * that try's id and token, and a changed request first withdraws that try.
+ * The attempt that got no response, and may have been saved all the same.
  *
- * @param {Omit<Membership["InterestRequest"], "id" | "token">} request
+ * @type {stored.Memory<Attempt>}
  */
-async function sendInterest(request) {
-  const content = JSON.stringify(request);
-  const earlier = unanswered.read();
-  const isUnchanged = earlier?.content === content;
-  if (earlier && !isUnchanged) await callApi("/membership/interest/withdraw", { token: earlier.token });
-  const { id, token } = isUnchanged ? earlier : { id: newId(), token: newId() };
-  unanswered.write({ id, token, content });
-  try {
-    /** @type {Membership["FormResponse"]} */
-    const response = await callApi("/membership/interest", { ...request, id, token });
-    unanswered.write(null);
-    return { token, isEmailConfirmed: response.is_confirmed };
-  } catch (error) {
-    // Without a response, this try may have been saved. After a rate limit, an earlier try still may have been.
-    const mayBeSaved = hasErrorCode(error, ERROR_CODE.noResponse) || hasErrorCode(error, ERROR_CODE.rateLimited);
-    if (!mayBeSaved) unanswered.write(null);
+const unanswered = new stored.Memory("sessionStorage", "attempt");
+
+/**
+ * Whether a request that failed with this error may be saved. After a rate limit, an earlier try still may be.
+ *
+ * @param {unknown} error
+ */
+const mayBeSaved = (error) => hasErrorCode(error, ERROR_CODE.noResponse) || hasErrorCode(error, ERROR_CODE.rateLimited);
+
+/**
+ * Sends an attempt, or repeats it unchanged, and stores its receipt.
+ *
+ * @param {Attempt} attempt
+ */
+async function sendAttempt(attempt) {
+  const { request, keys, receipt } = attempt;
+  unanswered.write(attempt);
+  /** @type {Membership["FormResponse"]} */
+  const response = await callApi("/membership/interest", { ...request, ...keys }).catch((error) => {
+    if (!mayBeSaved(error)) unanswered.write(null);
     throw error;
+  });
+  unanswered.write(null);
+  // The consent to a call includes invitations and mailings, so only a sign-up has a checkbox for them.
+  // They begin once the visitor has confirmed the e-mail address by a mailed link.
+  const agreesToMail = request.wants_mail || !request.activity_id;
+  const mustConfirmEmail = agreesToMail && Boolean(request.email) && !response.is_confirmed;
+  storeReceipt({ ...receipt, token: keys.token, wantsMail: mustConfirmEmail }, keys.replaces);
+}
+
+/** Repeats the unanswered attempt, if there is one. Returns it if it is saved, and throws if that is still unknown. */
+async function settleUnanswered() {
+  const earlier = unanswered.read();
+  if (!earlier) return null;
+  try {
+    await sendAttempt(earlier);
+    return earlier;
+  } catch (error) {
+    if (mayBeSaved(error)) throw error;
+    return null;
   }
 }
 
 /**
- * @param {HTMLFormElement} form
- * @param {object} sent
- * @param {string | null} sent.token Null for an invited guest, whose receipt has no link.
- * @param {string} sent.unit The code of the branch that got the request.
- * @param {boolean} sent.mustConfirmEmail Whether the receipt asks the visitor to confirm their e-mail address.
+ * An attempt that has turned out to be saved, while its form is still being corrected.
+ *
+ * @type {Attempt | null}
  */
-function storeReceiptAndThank(form, { token, unit, mustConfirmEmail }) {
+let savedAttempt = null;
+
+/**
+ * Sends a request so that it counts once. If an unanswered attempt turns out to be saved, an edit of the same form
+ * replaces it, whereas a request for something else counts beside it.
+ *
+ * @param {Attempt["request"]} request
+ * @param {Attempt["receipt"]} receipt
+ */
+async function sendInterest(request, receipt) {
+  savedAttempt = (await settleUnanswered()) ?? savedAttempt;
+  const earlier = savedAttempt;
+  const isUnchanged = JSON.stringify(earlier?.request) === JSON.stringify(request);
+  const isSameForm = earlier?.request.wish === request.wish && earlier.request.activity_id === request.activity_id;
+  const keys = { id: newId(), token: newId(), replaces: isSameForm ? earlier.keys.token : null };
+  if (!isUnchanged) await sendAttempt({ request, keys, receipt });
+  savedAttempt = null;
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} unit The code of the branch that gets the request.
+ * @returns {Attempt["receipt"]}
+ */
+function describeRequest(form, unit) {
   const { title = "", about = "", activity = "", later = "" } = form.dataset;
   const laterActivityIds = isChecked(form, "series") ? later.split(" ") : [];
-  const activityIds = [activity, ...laterActivityIds];
-  /** @type {Receipt} */
-  const receipt = { token, unit, wantsMail: mustConfirmEmail, title, about, dates: activityIds };
-  const earlierReceipts = stored.receipts.read() ?? [];
-  stored.receipts.write([receipt, ...earlierReceipts]);
-  const branchName = findBranchName(form, unit) || pageData.place;
-  showTemplate(STEP.thanks, { place: branchName });
+  return { unit, title, about, dates: [activity, ...laterActivityIds] };
 }
+
+/**
+ * @param {Receipt} receipt
+ * @param {string | null} replacedToken
+ */
+function storeReceipt(receipt, replacedToken = null) {
+  const earlierReceipts = stored.receipts.read() ?? [];
+  const remaining = earlierReceipts.filter(({ token }) => !token || token !== replacedToken);
+  stored.receipts.write([receipt, ...remaining]);
+}
+
+/** @type {(form: HTMLFormElement, unit: string) => void} */
+const thank = (form, unit) => showTemplate(STEP.thanks, { place: findBranchName(form, unit) || pageData.place });
 
 forms.interest = async (form) => {
   const email = textOf(form, "email") || null;
@@ -105,7 +156,8 @@ forms.interest = async (form) => {
   const hasTickedMail = isChecked(form, "wants_mail");
   if (!email && !phone) throw new Refusal("no_contact");
   if (!email && hasTickedMail) throw new Refusal("invalid", ["email"]);
-  const { token, isEmailConfirmed } = await sendInterest({
+  /** @type {Attempt["request"]} */
+  const request = {
     ...contactDetails,
     unit,
     wish: /** @type {Membership["InterestRequest"]["wish"]} */ (form.dataset.wish),
@@ -121,14 +173,10 @@ forms.interest = async (form) => {
     notice_version: pageData.noticeVersion,
     // If this browser has just confirmed the e-mail address for another form, the proof spares a second confirmation.
     proof: stored.confirmed.read()?.proof ?? null,
-  });
+  };
+  await sendInterest(request, describeRequest(form, unit));
   rememberVisitor(contactDetails);
-  // The consent to a call includes invitations and mailings, so only a sign-up has a checkbox for them.
-  // They begin once the visitor has confirmed the e-mail address by a mailed link.
-  const isSignup = Boolean(form.dataset.activity);
-  const agreesToMail = hasTickedMail || !isSignup;
-  const mustConfirmEmail = agreesToMail && Boolean(email) && !isEmailConfirmed;
-  storeReceiptAndThank(form, { token, unit, mustConfirmEmail });
+  thank(form, unit);
 };
 
 /** Returns the token in the link of a mailed invitation, `#i=…`, or undefined. */
@@ -148,7 +196,10 @@ forms.invited = async (form) => {
     // The token is not valid, so say that, and offer the ordinary form.
     return showTemplate(STEP.first, { isInvited: false, isBadLink: true });
   }
-  storeReceiptAndThank(form, { token: null, unit: pageData.unit ?? "", mustConfirmEmail: false });
+  const unit = pageData.unit ?? "";
+  // An invited guest's receipt has no link.
+  storeReceipt({ ...describeRequest(form, unit), token: null, wantsMail: false });
+  thank(form, unit);
 };
 
 // The visitor is not the invited person, and gets the ordinary form. Nothing is sent.

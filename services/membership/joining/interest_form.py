@@ -29,7 +29,11 @@ from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.events import ProspectSignedUp
 from services.membership.joining.prospects.mail_list import has_withdrawn_consent
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
-from services.membership.joining.prospects.submissions import submissions_of, summarise_submissions
+from services.membership.joining.prospects.submissions import (
+    submissions_of,
+    summarise_submissions,
+    withdraw_interest,
+)
 from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
 from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.privacy_notice import resolve_version
@@ -62,6 +66,8 @@ def register_interest(
     notice_version = resolve_version(session, request.notice_version)
     count_public_form(session, vault, "interest", ip_address)
     _count_against_unit_limit(session, vault, request.unit, ip_address)
+    if request.replaces:
+        withdraw_interest(session, request.replaces)
     prospect = find_or_register_prospect(
         session, tree, vault, request, person_index, notice_version
     )
@@ -100,7 +106,7 @@ def _is_replay(session: Session, request: InterestRequest, person_index: bytes) 
         # A withdrawal deletes the submission, but the row of the prospect that it created remains.
         return session.get(Prospect, derive_prospect_id(request)) is not None
     in_person_index = ["unit", "name", "phone", "email"]
-    not_stored = ["token", "consent", "language", "via", "proof"]
+    not_stored = ["token", "replaces", "consent", "language", "via", "proof"]
     # These can differ from what was sent. For example, `wants_mail` is stored as false for an
     # e-mail address whose owner has declined mail, and a Conflict would reveal that to the sender.
     set_by_server = ["notice_version", "wants_mail"]

@@ -25,7 +25,8 @@ class InterestRequest:
     `token` lets the person withdraw the request later. `activity_id` is an activity that they plan
     to attend, and `series` includes its later dates. `conversation_id` is the conversation with a
     volunteer that led to the request. `via` is the token in a member's personal link. `language`
-    is the language of the mail to a new prospect.
+    is the language of the mail to a new prospect. `replaces` is the token of an earlier request
+    that this one corrects, and which is therefore withdrawn.
 
     A request without an activity also asks for invitations and mailings. With an activity, it does
     so only if `wants_mail` is true. They begin when the person has confirmed by a mailed link, or
@@ -34,6 +35,7 @@ class InterestRequest:
 
     id: NewId = field(default_factory=new_id)
     token: LinkToken
+    replaces: LinkToken | None = None
     unit: UnitCode
     wish: Annotated[str, ChoiceField(*WISHES)]
     name: Annotated[str, Text(max_length=100)]

@@ -129,6 +129,16 @@ def test_withdrawing_one_request_does_not_remove_other_requests(
     assert form.counted() == 0
 
 
+@pytest.mark.parametrize("edit", [{"wish": "come"}, {"wish": "come", "name": "Kim Öster"}])
+def test_corrected_request_replaces_the_earlier_one(form: Form, edit: dict[str, str]) -> None:
+    first = form.send(wish="join")
+
+    form.send(replaces=first.token, **edit)
+
+    assert list(form.wishes().values()) == [["come"]]
+    assert form.counted() == 1
+
+
 def test_withdrawn_request_does_not_extend_retention(
     form: Form, monkeypatch: pytest.MonkeyPatch
 ) -> None:

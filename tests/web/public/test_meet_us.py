@@ -5,6 +5,7 @@ from pathlib import Path
 from quopri import decodestring
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.conftest import System
@@ -86,15 +87,39 @@ def test_activity_of_another_branch_names_its_town(page: Page, embedded: System)
     expect(rows.first.get_by_text("Anmäld")).to_be_hidden()
 
 
-def test_second_choice_replaces_request_whose_response_was_lost(
+def lose_response(route: Route) -> None:
+    assert route.fetch().ok
+    route.abort()
+
+
+@pytest.mark.parametrize(
+    ("branch", "phone"), [("2510", "070-174 06 98"), ("2513", "070-174 06 97")]
+)
+def test_request_whose_response_was_lost_counts_once_as_last_sent(
+    page: Page, embedded: System, branch: str, phone: str
+) -> None:
+    activity_id = plan_activity(embedded, branch, "Quiz")
+    page.route("**/membership/interest", lose_response, times=1)
+    page.goto(f"/mot-oss/{branch}/{activity_id}")
+    send(page, phone="070-174 06 98")
+    expect(page.get_by_role("alert")).to_contain_text("Inget svar från servern")
+    page.get_by_label("Telefon").fill("1")
+    page.get_by_role("button", name="Jag kommer").click()
+    expect(page.get_by_label("Telefon")).to_have_accessible_description(re.compile("riktnummer"))
+    page.get_by_label("Telefon").fill(phone)
+    page.get_by_role("button", name="Jag kommer").click()
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    expect(page.get_by_role("textbox", name="Länk")).to_have_count(1)
+    embedded.settle()
+    (activity,) = embedded.call("GET", "campaign", f"/activities?unit={branch}").json()["items"]
+    assert activity["signed_up_prospects"] == 1
+    assert len(prospects(embedded, branch)) == 1
+
+
+def test_other_form_settles_the_request_whose_response_was_lost(
     page: Page, embedded: System
 ) -> None:
     activities = [plan_activity(embedded, KALIX, title) for title in ("Quiz", "Bokcirkel")]
-
-    def lose_response(route: Route) -> None:
-        assert route.fetch().ok
-        route.abort()
-
     page.route("**/membership/interest", lose_response, times=1)
     page.goto(f"/mot-oss/{KALIX}/{activities[0]}")
     send(page)
@@ -112,7 +137,8 @@ def test_second_choice_replaces_request_whose_response_was_lost(
     embedded.settle()
     items = embedded.call("GET", "campaign", f"/activities?unit={KALIX}").json()["items"]
     counts = {item["id"]: item["signed_up_prospects"] for item in items}
-    assert [counts[activity_id] for activity_id in activities] == [0, 1]
+    assert [counts[activity_id] for activity_id in activities] == [1, 1]
+    expect(page.get_by_role("textbox", name="Länk")).to_have_count(2)
 
 
 def test_district_activity_asks_for_the_branch(page: Page, embedded: System) -> None:

@@ -282,6 +282,7 @@ if __name__ == "__main__":
             _read_files_in_process()
         if process.STORED_STATE_VARIABLE in os.environ:
             import_module("tests.web.actions.harness.stored_state").install()
+            import_module("tests.web.actions.harness.economies").install()
         if process.CACHED_FILES_VARIABLE in os.environ:
             import_module("services.access.pages.files").HEADERS["Cache-Control"] = "max-age=86400"
     if sys.argv[0] == "samtal":

@@ -15,6 +15,11 @@
   let isLeaving = false;
   let held = null;
 
+  // A spinner would be painted sixty times a second.
+  const stillness = new CSSStyleSheet();
+  stillness.replaceSync("*, ::before, ::after { animation: none !important; transition: none !important; caret-color: transparent !important }");
+  document.adoptedStyleSheets = [stillness];
+
   navigation.addEventListener("navigate", (event) => {
     isLeaving ||= !event.destination.sameDocument && event.downloadRequest === null;
   });
@@ -47,7 +52,10 @@
     requests++;
     try {
       const write = noteWrite(url, options);
-      if (write?.fate === "lost request") throw new TypeError("Failed to fetch");
+      if (write?.fate === "lost request") {
+        await held;
+        throw new TypeError("Failed to fetch");
+      }
       const response = await fetch(url, options);
       const text = await response.clone().text();
       if (!write) return response;
@@ -67,6 +75,7 @@
     if (document.readyState !== "complete" || !document.querySelector("h1")) return "it has no heading";
     if (load().writes.length < writeCount) return "it has sent none of the action's writes";
     if (requests || timers.size) return `it waits for ${requests} requests and ${timers.size} timers`;
+    if (held) return "it is being tapped";
     const busy = [...document.querySelectorAll(BUSY)].find((element) => element.checkVisibility());
     return busy ? `it shows ${busy.cloneNode().outerHTML}` : "";
   }
@@ -85,17 +94,19 @@
       tap();
       await pause(0);
       if (!isSwitch) tap();
-      for (let waited = 0; !load().writes[0]?.status && waited < 2000; waited++) await pause(5);
+      const isWaiting = ([first]) => first?.status || first?.fate === "lost request";
+      for (let waited = 0; !isWaiting(load().writes) && waited < 500; waited++) await pause(20);
       tap();
       await pause(0);
       release();
+      held = null;
     },
 
     /** Waits until the page has made that many writes and is at rest, and returns what it then shows. */
     async rest(writeCount, timeoutMs) {
       const deadline = performance.now() + timeoutMs;
-      for (let calm = 0; calm < 3 && performance.now() < deadline; ) {
-        await pause(8);
+      for (let calm = 0; calm < 2 && performance.now() < deadline; ) {
+        await pause(calm ? 10 : 25);
         calm = reasonToWait(writeCount) ? 0 : calm + 1;
       }
       return {

@@ -4,6 +4,7 @@ A mark is a named copy of all tables and of the mailbox. Going back to one takes
 whereas a new installation would take seconds. `installation.py` sends the requests.
 """
 
+import math
 import pickle
 import time
 import traceback
@@ -17,7 +18,7 @@ from os import environ
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy import inspect, select
+from sqlalchemy import URL, Engine, event, inspect, select
 
 from infra.database import Base, Database
 from infra.events import local_bus, relay
@@ -26,6 +27,7 @@ from tests.support import job_control
 SETTLE_SECONDS = 20
 FEED_END = "SELECT head, (SELECT count(*) FROM outbox) FROM feed_head"
 SQLITE_TRIGGERS = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?"
+NO_WORK_FOR_JOBS = {"cursor", "processed_events", "access_log", "unchecked_reading", "attempt"}
 
 Row = dict[str, Any]
 
@@ -46,15 +48,18 @@ class Mark:
 
 _marks: dict[str, Mark] = {}
 _latest: dict[tuple[str, str], Table] = {}
+_committed: set[URL] = set()
+"""The databases that may have changed since `_latest` was read."""
+_may_have_work: set[str] = set()
+"""The services whose tables have changed since their jobs ran."""
 
 
 def install() -> None:
     # A consumer that polled would see one database put back and another not yet. A commit wakes it.
     local_bus.POLL_INTERVAL_SECONDS = job_control.NEVER_SECONDS
     relay.POLL_INTERVAL_SECONDS = job_control.NEVER_SECONDS
-    relay.PAUSE_FACTOR = 0
-    Database.waits_for_disk = False
     job_control.HANDLERS["/stored"] = _answer
+    event.listen(Engine, "commit", lambda connection: _committed.add(connection.engine.url))
 
 
 def _answer(body: bytes) -> bytes:
@@ -70,15 +75,17 @@ def settle() -> None:
     """Return when all events are handled, and the frequent jobs have nothing left to do."""
     deadline = time.monotonic() + SETTLE_SECONDS
     while True:
-        while not _are_events_handled():
-            assert time.monotonic() < deadline, "The events were not handled in time."
-            time.sleep(0.005)
-        before = _read_all()
-        job_control.run_jobs(list(_databases()))
-        if _are_events_handled() and _read_all() == before:
+        with job_control.jobs_paused():
+            _wait_for_rest(deadline)
+            _read_all()
+        services = sorted(_may_have_work)
+        if not services:
             break
-        assert time.monotonic() < deadline, "The jobs did not come to rest."
-    for (service, name), table in before.items():
+        _may_have_work.clear()
+        job_control.run_jobs(services)
+        assert time.monotonic() < deadline, f"The jobs of {services} do not come to rest."
+    _let_timers_rest()
+    for (service, name), table in _latest.items():
         assert name != "dead_letter" or not table.rows, f"{service} has dead letters: {table.rows}"
 
 
@@ -105,10 +112,7 @@ def changes(name: str) -> dict[str, tuple[list[Row], list[Row]]]:
 
 def back_to(name: str) -> None:
     with job_control.jobs_paused():
-        deadline = time.monotonic() + SETTLE_SECONDS
-        while any(database.busy for database in _databases().values()) or not _are_events_handled():
-            assert time.monotonic() < deadline, "The services did not come to rest."
-            time.sleep(0.005)
+        _wait_for_rest(time.monotonic() + SETTLE_SECONDS)
         wanted = _marks[name].tables
         stale = [key for key, table in _read_all().items() if table != wanted[key]]
         for service, database in _databases().items():
@@ -118,7 +122,20 @@ def back_to(name: str) -> None:
         _latest.update(wanted)
         for file in _mail_files() - _marks[name].mail_files:
             file.unlink()
+        _may_have_work.clear()
+        _let_timers_rest()
         _empty_caches()
+
+
+def _wait_for_rest(deadline: float) -> None:
+    while any(database.busy for database in _databases().values()) or not _are_events_handled():
+        assert time.monotonic() < deadline, "The services do not come to rest."
+        time.sleep(0.02)
+
+
+def _let_timers_rest() -> None:
+    for database in _databases().values():
+        database.written_at = -math.inf
 
 
 def _databases() -> dict[str, Database]:
@@ -156,9 +173,14 @@ def _table_names(database: Database) -> list[str]:
 
 def _read_all() -> dict[tuple[str, str], Table]:
     for service, database in _databases().items():
+        if database.engine.url not in _committed:
+            continue
+        _committed.discard(database.engine.url)
         for name, raw in _read_raw(database).items():
             if (service, name) not in _latest or _latest[service, name].raw != raw:
                 _latest[service, name] = Table(raw, _read_typed(database, name))
+                if name not in NO_WORK_FOR_JOBS:
+                    _may_have_work.add(service)
     return dict(_latest)
 
 

@@ -81,6 +81,8 @@ class Trial:
             route for each in riders if each.kind == "undo" for route in each.routes
         ]
         self._has_undo = has_undo and bool(self._undo_routes)
+        self._is_switch = False
+        self._may_count_second_tap = False
         self._cookies = page.context.cookies()
         self._storage = page.evaluate(READ_STORAGE)
         self._comparison = Comparison(system.empty_state + system.ask("mark", START))
@@ -89,14 +91,16 @@ class Trial:
         is_form = self._action.kind != "button"
         assert not is_form or self._case.edit or self._case.no_edit, "A form's case needs `edit`."
         done, undone = self._run_undisturbed()
-        self._run_with_double_taps(done, undone)
         self._run_with_losses(done, undone)
+        if self._may_count_second_tap:
+            self._run_with_double_taps(done, undone)
         if is_form:
             self._run_with_second_thoughts(done)
 
     def _run_undisturbed(self) -> tuple[Outcome, Outcome | None]:
         self._begin(self._case.fill)
         done = self._outcome(self._user.press(self._case.press))
+        self._is_switch = self._user.is_at_switch
         self._expect_success(done, self._action.routes)
         assert self._differences(Outcome(done.view, {}), done), f"Nothing is stored.\n{done.view}"
         self._case.check()
@@ -114,7 +118,7 @@ class Trial:
     def _run_with_double_taps(self, done: Outcome, undone: Outcome | None) -> None:
         self._begin(self._case.fill)
         view = self._user.double_tap(self._case.press)
-        if self._user.is_at_switch and self._differences(done, self._outcome(view)):
+        if self._is_switch and self._differences(done, self._outcome(view)):
             # The second tap has turned the switch back, so a third must do what one would have.
             view = self._user.press(self._case.press)
             self._expect("three taps", done, view, self._history())
@@ -137,10 +141,16 @@ class Trial:
             self._expect("a lost request and a lost response of the undo", undone, view)
 
     def _press_through_losses(self, control: Control, routes: list[str], done: Outcome) -> View:
-        """Lose each write's request, and then its response. The third attempt gets through."""
+        """Lose each write's request, and then its response. The third attempt gets through.
+
+        The first attempt is a double tap. If that sends only one write, it equals a single tap, and
+        so needs no run of its own.
+        """
         fates = {write["route"]: [LOST_REQUEST, LOST_RESPONSE] for write in done.view.writes}
         self._user.plan(routes, fates)
-        view = self._user.press(control)
+        is_switch = control is self._case.press and self._is_switch
+        view = self._user.press(control) if is_switch else self._user.double_tap(control)
+        self._may_count_second_tap |= is_switch or len(view.writes) > 1
         while fate := view.writes[-1]["fate"]:
             self._expect_doubt(view, done)
             if fate == LOST_RESPONSE:

@@ -21,6 +21,8 @@ Control = str | Locator | Step
 """What starts an action: a button's name, any element to click, or a step such as a choice."""
 
 IS_SWITCH = "element => element.matches('input') || Boolean(element.control)"
+TAP_IN_TOAST = """name => [...document.querySelectorAll(".toast button")]
+    .findLast((button) => button.innerText.trim() == name).click()"""
 LABEL = "element => element.isConnected && (element.ariaLabel ?? element.textContent)"
 
 
@@ -98,7 +100,9 @@ class User:
         return self.rest(new_writes=new_writes)
 
     def double_tap(self, control: Control) -> View:
+        self._control = control
         if callable(control):
+            self._pressed = None
             control()
         else:
             element = self._find(control)
@@ -111,11 +115,11 @@ class User:
         """Use the toast's button or the same control again, whichever the page still offers."""
         has_toast_button = RETRY in view.buttons
         if has_toast_button and (prefers_toast or self.is_at_switch or not self._is_still_there()):
-            self.in_toast(RETRY).click()
+            self.page.evaluate(TAP_IN_TOAST, RETRY)
         elif callable(self._control):
             self._control()
         elif self._pressed and self._is_still_there():
-            self._pressed[0].click()
+            self._pressed[0].evaluate("element => element.click()")
         else:
             self._find(self._control).click()
         return self.rest(new_writes=1)

@@ -173,6 +173,18 @@ def record_effects(session: Session, effects: Iterable[tuple[str | None, str | N
     insert_all(session, ChangeEntry, entries)
 
 
+def record_routine_change(session: Session, record: str, unit: str) -> None:
+    """Give one of the several records that an action changes its own entry, in its own unit's log.
+
+    These entries replace the action's entry, which would name no record.
+    """
+    action = _ACTION.get()
+    if action is not None:
+        action.needs_entry = False
+        about = {"record": record, "unit": unit, "id": new_id()}
+        insert_all(session, ChangeEntry, [action.as_entry() | about])
+
+
 @event.listens_for(WriteSession, "after_begin")
 def _watch_writes(session: Session, _transaction: object, connection: Connection) -> None:
     """Collect the cursor of every INSERT, UPDATE and DELETE in the transaction."""

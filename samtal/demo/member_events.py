@@ -101,7 +101,7 @@ def fee_calls(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:
 
 def _call(plan: Plan, member: Member, day: date, answer: str) -> Request:
     body = {"id": plan.id("call", member.id), "called_on": day, "answer": answer}
-    return Request("membership", f"/members/{member.id}/calls", body)
+    return Request("membership", f"/members/{member.id}/call-notes", {"call": body})
 
 
 def prospects(plan: Plan, members: list[Member]) -> Iterator[StoryEvent]:

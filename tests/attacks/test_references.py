@@ -44,6 +44,7 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "prospects": lambda seeded: seeded.membership.prospect(),
     "recruited_by": lambda seeded: seeded.membership.member(),
     "repeats": lambda seeded: seeded.campaign.visit(),
+    "replaces": lambda seeded: seeded.membership.ask(),
     "required": lambda seeded: seeded.training.course(),
     "second": lambda seeded: seeded.membership.member(),
     "series_id": lambda seeded: seeded.campaign.activity(),

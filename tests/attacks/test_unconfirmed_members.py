@@ -144,12 +144,16 @@ def test_confirming_reveals_no_member_elsewhere(
     [
         ("PATCH /members/{}", {"paid_until": TODAY}, True),
         ("PATCH /members/{}", {"city": "Visby"}, False),
-        ("POST /members/{}/calls", {"called_on": TODAY, "answer": "reached"}, True),
-        ("POST /members/{}/calls", {"called_on": TODAY, "answer": "no_reply"}, False),
+        ("POST /members/{}/call-notes", {"call": {"called_on": TODAY, "answer": "reached"}}, True),
+        (
+            "POST /members/{}/call-notes",
+            {"call": {"called_on": TODAY, "answer": "no_reply"}},
+            False,
+        ),
     ],
 )
 def test_payment_or_answered_call_confirms(
-    seeded: SeededData, system: System, route: str, body: dict[str, str], confirms: bool
+    seeded: SeededData, system: System, route: str, body: dict[str, object], confirms: bool
 ) -> None:
     member_id = seeded.membership.unconfirmed_member(unit=BRANCH)
     token = system.token()

@@ -1,6 +1,7 @@
 """One pass through real RabbitMQ and PostgreSQL, with one process per service."""
 
 from collections import Counter
+from uuid import uuid4
 
 from infra.localisation import clock
 from tests.conftest import System
@@ -35,6 +36,8 @@ def test_writes_to_three_services_are_counted_exactly_once(real: System) -> None
     course = {"kind": "member_education", "title": "Grundkurs", "always_open": True}
     offer = {"session_id": post_twice(real, "training", "/courses", course), "offered_on": today}
     real.settle()
-    post_twice(real, "training", "/offers", {"member_id": member_id, **offer})
+    offers = {"offers": [{"id": str(uuid4()), "member_id": member_id, **offer}]}
+    for _ in range(2):
+        assert real.call("POST", "training", "/offers", offers).ok
 
     assert counters(real) == before + Counter(recruited=1, conversations=3, offered=1)

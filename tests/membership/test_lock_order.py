@@ -1,5 +1,7 @@
 """Tests the order of the routes' locks. Another order could deadlock with an import."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 from unittest.mock import Mock
 from uuid import uuid4
@@ -15,14 +17,30 @@ from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from infra.validation.schema import EmptyRequest
+from services.membership.joining.interest_schemas import DiscardRequest
+from services.membership.joining.prospects.schemas import ReplacingAskRequest
 from services.membership.member_details import identities
 from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.member_details.schemas import RevisedMemberPatch
-from services.membership.register.departures import DepartureRequest
+from services.membership.member_details.vault import Vault
+from services.membership.register.call_notes import (
+    CallNotes,
+    NotedMentorship,
+    NoteIds,
+    VoidCallNotes,
+)
+from services.membership.register.departure_undo import VoidDeparturesRequest
+from services.membership.register.departures import DepartureRequest, DeparturesRequest
+from services.membership.register.joining_by_phone import JoinAfterCallRequest
 from services.membership.register.moves import TransferRequest
 from services.membership.service import MembershipService
-from tests.membership.factories.members import JOINED
+from tests.membership.factories.members import JOINED, seed_member
 
+ID = uuid4()
+ASK = ReplacingAskRequest(asked_on=JOINED, by="1", answer="joined")
+JOINING = JoinAfterCallRequest(prospect_id=ID, ask=ASK, name="Pia Prov")
+DEPARTURES = DeparturesRequest(member_ids=[ID], left_on=JOINED, reason="unpaid")
+VOID_DEPARTURES = VoidDeparturesRequest(member_ids=[ID], left_on=JOINED)
 DEPARTURE = DepartureRequest(left_on=JOINED, reason="unpaid")
 TRANSFER = TransferRequest(unit="1281", on=JOINED)
 PATCH = RevisedMemberPatch(paid_until=JOINED)
@@ -31,10 +49,15 @@ PATCH = RevisedMemberPatch(paid_until=JOINED)
 @pytest.mark.parametrize(
     ("route", "arguments", "expected"),
     [
-        ("approve_application", [EmptyRequest()], ["tree", "identities", "Application"]),
-        ("change_member", [PATCH, OptionalPurpose()], ["identities", "Member"]),
-        ("transfer_member", [TRANSFER], ["tree", "Member"]),
-        ("leave", [DEPARTURE], ["Member"]),
+        ("approve_application", [ID, EmptyRequest()], ["tree", "identities", "Application"]),
+        ("change_member", [ID, PATCH, OptionalPurpose()], ["identities", "Member"]),
+        ("transfer_member", [ID, TRANSFER], ["tree", "Member"]),
+        ("leave", [ID, DEPARTURE], ["Member"]),
+        ("void_member_call", [ID, VoidCallNotes()], ["Member"]),
+        ("join_after_call", [JOINING], ["tree", "identities", "Prospect"]),
+        ("discard_interest", [DiscardRequest(prospect_ids=[ID])], ["Prospect"]),
+        ("end_memberships", [DEPARTURES], ["Member"]),
+        ("void_departures", [VOID_DEPARTURES], ["tree", "Member"]),
     ],
 )
 def test_route_locks_tree_then_identities_then_row(
@@ -44,7 +67,30 @@ def test_route_locks_tree_then_identities_then_row(
     arguments: list[object],
     expected: list[str],
 ) -> None:
-    locks = []
+    with pytest.raises(NotFound), service_noting_locks(database, monkeypatch) as (service, locks):
+        getattr(service, route)(*arguments)
+
+    assert locks == expected
+
+
+def test_call_notes_lock_both_members_before_their_other_rows(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    member_id = seed_member(database, vault)
+    mentorship = NotedMentorship(unit="1280", mentor_id=uuid4(), started_on=JOINED)
+    notes = CallNotes(mentorship=mentorship, replaces=NoteIds(role_id=uuid4()))
+
+    with pytest.raises(NotFound), service_noting_locks(database, monkeypatch) as (service, locks):
+        service.record_member_call(member_id, notes)
+
+    assert locks == ["tree", "Member", "HeldRole"]
+
+
+@contextmanager
+def service_noting_locks(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[tuple[Any, list[str]]]:
+    locks: list[str] = []
 
     def get_tree(session: Session, *, lock: bool = False) -> Tree:
         if lock:
@@ -63,9 +109,6 @@ def test_route_locks_tree_then_identities_then_row(
     monkeypatch.setattr(identities, "advisory_lock", lambda *_: locks.append("identities"))
     event.listen(Session, "do_orm_execute", note_row_lock)
     try:
-        with pytest.raises(NotFound):
-            getattr(service, route)(uuid4(), *arguments)
+        yield service, locks
     finally:
         event.remove(Session, "do_orm_execute", note_row_lock)
-
-    assert locks == expected

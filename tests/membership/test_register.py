@@ -55,9 +55,10 @@ from services.membership.roles.corrections import void_role
 from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest
-from services.membership.welcome.calls import MemberCallRequest, record_call, void_call
+from services.membership.welcome.calls import MemberCallRequest, record_call
 from services.metrics.counting.counters import YearCounter
 from tests.membership.concurrency import locked
+from tests.membership.factories.changes import void_stored_call
 from tests.membership.factories.members import apply_units, edition_unit, join_request
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import examples
@@ -414,7 +415,7 @@ class Register(RuleBasedStateMachine):
         person = data.draw(st.sampled_from(self.with_calls()))
         call_id = list(person.calls)[data.draw(st.integers(0, len(person.calls) - 1))]
         with self.transaction() as session:
-            void_call(session, call_id, lambda _: None)
+            void_stored_call(session, call_id)
         del person.calls[call_id]
 
     def with_calls(self) -> list[Person]:

@@ -72,14 +72,15 @@ def test_invalid_offer_returns_field_error(
         "session_id": SESSION_IDS[INTRODUCTION],
         "offered_on": str(TODAY),
     }
-    result, answer = client.call("POST", "/offers", {**offer, **change})
+    result, answer = client.call("POST", "/offers", {"offers": [offer | change]})
     assert result == status
-    assert list(answer["errors"]) == [field]
+    assert [name.removeprefix("offers.0.") for name in answer["errors"]] == [field]
 
 
 def test_offer_to_former_member_returns_409(client: Client, members: dict[str, UUID]) -> None:
     offer = {"member_id": str(members["gone"]), "offered_on": str(TODAY)}
-    assert client.call("POST", "/offers", {**offer, "session_id": SESSION_IDS[EDUCATION]})[0] == 409
+    offer["session_id"] = SESSION_IDS[EDUCATION]
+    assert client.call("POST", "/offers", {"offers": [offer]})[0] == 409
 
 
 def test_missed_deadlines_are_marked_overdue_after_startup(
@@ -173,7 +174,7 @@ def test_withdrawing_offer_reopens_obligation(client: Client, members: dict[str,
         "session_id": SESSION_IDS[EDUCATION],
         "offered_on": str(TODAY),
     }
-    assert client.call("POST", "/offers", offer)[0] == 201
+    assert client.call("POST", "/offers", {"offers": [offer]})[0] == 200
     path = f"/offers/{offer['id']}/withdraw"
     status, answer = client.call("POST", path, {})
     assert status == 200

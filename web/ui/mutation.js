@@ -73,8 +73,9 @@ function renderUndo(result) {
   const { undo, rowId, undone = t("action.undone") } = result;
   if (!undo) return nothing;
   const action = async () => {
-    await undo();
-    return { successMessage: undone, rowId };
+    const outcome = /** @type {MutationResult | undefined} */ (await undo());
+    // An undo can end with a `secondStep` too.
+    return outcome?.isIncomplete ? outcome : { successMessage: undone, rowId };
   };
   // If the undo fails, its button stays, so that it can be tried again.
   const run = () => enqueue(() => runAndReport(buttonAttempt(action), { buttonOnFailure: renderUndo(result) }));

@@ -22,6 +22,7 @@ class Details(TypedDict, total=False):
     is_screened: bool  # Rows of people with a protected identity were removed from the file.
     is_final: bool  # The import has failed, and cannot be retried.
     layout: dict[str, Any]  # The sheet, header row and encoding that the uploader chose.
+    request: str  # A hash of the latest request to read or preview, to recognise its repetition.
     table: dict[str, Any]
     choices: dict[str, Any] | None
     problem: dict[str, Any] | None  # Why the import failed.

@@ -59,6 +59,7 @@ class FilePartRequest:
 class LayoutRequest:
     """The sheet, header row and encoding of an uploaded file. Omitted values are detected."""
 
+    id: NewId = field(default_factory=new_id)
     sheet: str | None = None
     header_row: Annotated[int | None, StrictInt(1, 1000)] = None
     encoding: Encoding | None = None
@@ -68,14 +69,16 @@ class LayoutRequest:
 class PreviewRequest:
     """The settings with which to preview an import.
 
-    `fields` has a member field for each column, in order, or null to skip the column.
+    `fields` has a member field for each column, in order, or null to skip the column. Without
+    `fields`, the latest preview's fields and answers are kept, and `answers` is added to them.
 
     A preview can ask questions about unclear values in the file. `answers` maps a question's `key`
     to the chosen answer. An unanswered question gets the answer from the unit's previous import, or
     else the proposed answer.
     """
 
-    fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
+    id: NewId = field(default_factory=new_id)
+    fields: Annotated[list[str | None] | None, Length(max=MAX_COLUMNS)] = None
     answers: Annotated[dict[Annotated[str, Text(max_length=400)], str], Length(max=1000)] = field(
         default_factory=dict
     )

@@ -4,14 +4,20 @@ These functions store the request and set the import's status. `background` does
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Literal
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, TooLarge, invalid
 from infra.database import Created
-from infra.database.idempotent_create import create_one, matches_request
+from infra.database.idempotent_create import (
+    HasId,
+    compared_fields,
+    create_one,
+    digest,
+    matches_request,
+)
 from infra.database.queries import subtree_condition
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
@@ -68,24 +74,47 @@ def create_import(
     return create_one(session, upload, is_replay=is_replay)
 
 
+def _note_request(vault: Vault, upload: Import, request: HasId) -> Literal["new", "repeated"]:
+    """Remember the request, so that its repetition does not start the work all over again."""
+    request_hash = digest(request, request.id).hex()
+    if upload.read_details(vault).get("request") == request_hash:
+        return "repeated"
+    upload.update_details(vault, request=request_hash)
+    return "new"
+
+
 def start_reading(vault: Vault, upload: Import, layout: schemas.LayoutRequest) -> None:
+    if _note_request(vault, upload, layout) == "repeated":
+        return
     upload.require_status(*REREADABLE)
     upload.discard_attempt("reading")
-    upload.update_details(vault, layout=vars(layout), choices=None, problem=None, findings={})
+    upload.update_details(
+        vault,
+        layout={name: getattr(layout, name) for name in compared_fields(layout)},
+        choices=None,
+        problem=None,
+        findings={},
+    )
 
 
 def start_preview(
     session: Session, tree: Tree, vault: Vault, upload: Import, request: schemas.PreviewRequest
 ) -> None:
+    if _note_request(vault, upload, request) == "repeated":
+        return
     upload.require_status("read", "previewing", "previewed")
-    table = upload.read_details(vault)["table"]
+    details = upload.read_details(vault)
+    table = details["table"]
     columns = table["columns"]
-    if len(request.fields) != len(columns):
+    chosen: dict[str, Any] = {"fields": request.fields or [], "answers": {}}
+    if request.fields is None:
+        chosen = details["choices"] or chosen
+    if len(chosen["fields"]) != len(columns):
         raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
     _check_questions(request.answers)
     earlier_imports_answers = recall(session, vault, upload.memory_key)["answers"]
-    answers = earlier_imports_answers | request.answers
-    fields, answers = _map_columns_to_be_read(table, request.fields, answers)
+    answers = earlier_imports_answers | chosen["answers"] | request.answers
+    fields, answers = _map_columns_to_be_read(table, chosen["fields"], answers)
     choices = {"fields": fields, "answers": answers}
     upload.update_details(vault, choices=choices, findings={}, new_units={})
     _check_fields(chosen_columns(upload.read_details(vault)), upload.fields)

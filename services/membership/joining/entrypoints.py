@@ -6,8 +6,8 @@ never reveal whether a person is known. `interest_form.py` describes what happen
 
 from sqlalchemy.orm import Session
 
+from infra.database.change_log import record_routine_change
 from infra.service import http
-from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining import (
     interest_form,
@@ -71,20 +71,26 @@ class InterestEntrypoints(EntrypointsBase):
 
     @http(
         "POST",
-        "/prospects/<uuid:prospect_id>/discard",
+        "/prospects/discard",
         "membership:welcome",
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def discard_interest(
-        self, session: Session, prospect: Prospect, body: EmptyRequest
+        self, session: Session, body: interest_schemas.DiscardRequest
     ) -> interest_schemas.InterestResponse:
-        """Discard as spam everything that a prospect sent through the public form.
+        """Discard as spam everything that these prospects sent through the public form.
 
-        The prospect is also erased and removed from the recruitment statistics, unless an officer
-        has registered the same person.
+        A prospect is also erased and removed from the recruitment statistics, unless an officer has
+        registered the same person. If one prospect is refused, none is discarded.
         """
-        submissions.discard_submissions(session, prospect)
+        prospects = [
+            self.get_reachable(session, Prospect, prospect_id, lock=True)
+            for prospect_id in sorted(body.prospect_ids)
+        ]
+        for prospect in prospects:
+            if submissions.discard_submissions(session, prospect):
+                record_routine_change(session, str(prospect.id), prospect.unit)
         return interest_schemas.InterestResponse()
 
     @http("GET", "/me/link", "me")

@@ -4,11 +4,18 @@ from dataclasses import dataclass, field
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError
+from marshmallow import ValidationError, validate
 
 from infra.contracts.languages import DEFAULT_LANGUAGE, Language
 from infra.core.ids import new_id
-from infra.validation.fields import ChoiceField, NewId, NoticeVersion, Text, UnitCode
+from infra.validation.fields import (
+    ChoiceField,
+    NewId,
+    NoticeVersion,
+    Text,
+    UnitCode,
+    check_distinct,
+)
 from services.membership.joining.personal_links import Via
 from services.membership.joining.proofs import Proof
 from services.membership.joining.prospects.models import WISHES
@@ -66,3 +73,10 @@ class WithdrawalRequest:
 @dataclass(frozen=True, kw_only=True)
 class InterestResponse:
     """An empty object, so that the response does not reveal whether the person is known."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiscardRequest:
+    """The prospects whose requests from the public form are spam."""
+
+    prospect_ids: Annotated[list[UUID], validate.Length(min=1, max=200), check_distinct]

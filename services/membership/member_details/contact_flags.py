@@ -149,7 +149,23 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
         channels.append("mailings" if context.current().is_connection else "mail")
     if request.calls:
         channels.append("calls")
-    record_opt_outs(session, [(record.id, channel) for record in records for channel in channels])
+    opt_outs = [(record.id, channel) for record in records for channel in channels]
+    is_from_officer = context.current().person is not None
+    if is_from_officer and all(_is_repeated(session, *opt_out) for opt_out in opt_outs):
+        return
+    record_opt_outs(session, opt_outs)
+
+
+def _is_repeated(session: Session, member_id: UUID, channel: str) -> bool:
+    """Return whether the opt-out was recorded today, and the member has not taken it back."""
+    stored = session.get(OptOut, (member_id, channel))
+    if stored is None or clock.day_of(stored.recorded_at) != clock.today():
+        return False
+    if channel == "calls":
+        choice = session.get(CallChoice, member_id)
+        return choice is not None and choice.do_not_call
+    turned_on = session.get(OptOut, (member_id, TURNED_ON))
+    return turned_on is None or turned_on.recorded_at < stored.recorded_at
 
 
 def mail_opt_out_times(

@@ -169,9 +169,11 @@ def current_word(word: str) -> str:
     return PROGRAMME.topic_aliases.get(word, word)
 
 
+MAX_WORDS = 20
+
 VocabularyWords = Annotated[
     list[Annotated[str, Text(max_length=50, post_load=current_word)]],
-    validate.Length(max=20),
+    validate.Length(max=MAX_WORDS),
     check_distinct,
 ]
 """A list of interests or competences. Outdated names are replaced by current ones on load."""

@@ -166,3 +166,10 @@ def member_word_conditions(session: Session, query: WordsQuery) -> tuple[ColumnE
         # `mapped` asks whether the member has any interest or competence.
         bool_filter(~no_words_condition, query.mapped),
     )
+
+
+def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
+    """Lock and reload members. Locking in id order keeps two requests from deadlocking."""
+    query = select(Member).where(Member.id.in_(ids)).order_by(Member.id).with_for_update()
+    members = session.scalars(query.execution_options(populate_existing=True))
+    return {member.id: member for member in members}

@@ -1,15 +1,19 @@
 """Keeps a change from overwriting what somebody else has changed since the caller read the member.
 
-A response has the member's `revision`, and the caller may send it back with a change.
+A response has the member's `revision`, and the caller may send it back with a change. A request
+with an old revision is refused only if it would change something. So a request whose response was
+lost can be repeated, although its first attempt has replaced the revision.
 """
 
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Annotated
 
 import orjson
 
-from infra.core.errors import Conflict
+from infra.core.errors import Conflict, Problem
 from infra.validation.fields import Text
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_fields import COLUMNS
@@ -38,8 +42,33 @@ def revision_of(member: Member) -> str:
 def check_revision(member: Member, revision: str | None) -> None:
     """Raise Conflict if the member has changed since `revision`. The member must be locked."""
     if revision not in (None, revision_of(member)):
-        raise Conflict(
-            "stale_revision",
-            "Somebody changed the member after you read it, so nothing was saved. "
-            "Read the member again, and repeat your change.",
-        )
+        raise _stale_revision_error()
+
+
+def guard_revision(member: Member, revision: str | None) -> AbstractContextManager[None]:
+    """Raise Conflict if the `with` block changes a locked member whose `revision` is outdated."""
+    return guard_revision_of(lambda: revision_of(member), revision)
+
+
+@contextmanager
+def guard_revision_of(read_revision: Callable[[], str], revision: str | None) -> Iterator[None]:
+    """Like `guard_revision`, for any locked record. The Conflict must end the transaction."""
+    before = read_revision()
+    if revision in (None, before):
+        yield
+        return
+    try:
+        yield
+    except Problem as problem:
+        # The newer values may be the cause, so the caller should first look at them.
+        raise _stale_revision_error() from problem
+    if read_revision() != before:
+        raise _stale_revision_error()
+
+
+def _stale_revision_error() -> Conflict:
+    return Conflict(
+        "stale_revision",
+        "Somebody changed the record after you read it, so nothing was saved. "
+        "Read the record again, and repeat your change.",
+    )

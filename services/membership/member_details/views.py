@@ -88,7 +88,10 @@ class ShownMemberResponse(WithMailOptOut, MemberResponse):
 
 def describe_personal(vault: Vault, member: Member) -> PersonalResponse:
     """Return the member's decrypted personal data. This does not log the access."""
-    personal = vault.decrypt(member.personal)
+    return personal_response(vault.decrypt(member.personal))
+
+
+def personal_response(personal: PersonalData) -> PersonalResponse:
     values = personal_values(personal)
     if union := personal.get("union"):
         values["union"] = UnionResponse(

@@ -99,7 +99,13 @@ from services.membership.privacy.erasure import (
 from services.membership.privacy.export import all_ids_of, check_exportable, unit_names
 from services.membership.privacy.export_contents import ExportResponse, ProspectExportResponse
 from services.membership.privacy.history import HistoryResponse
-from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
+from services.membership.privacy.pseudonymise import (
+    CodeNameResponse,
+    PseudonymiseRequest,
+    derive_record_id,
+    describe_code_name,
+    pseudonymise,
+)
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.register.merging.snapshots import has_voidable_merge
@@ -263,17 +269,26 @@ class PrivacyEntrypoints(EntrypointsBase):
         change_log_retention=None,
     )
     def pseudonymise_member(
-        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EraseRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        vault: Vault,
+        member_id: UUID,
+        body: PseudonymiseRequest,
     ) -> CodeNameResponse:
         """Erase a threatened member with a protected identity, and count them under a code name.
 
         An officer must have just used their passkey.
         """
         lock_identities(session)
+        record_id = derive_record_id(vault, member_id, body)
+        made_earlier = session.get(Member, record_id)
+        if made_earlier and made_earlier.personal:
+            return describe_code_name(vault, made_earlier)
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_recent_auth()
         self.caller.require("membership:write")
-        return pseudonymise(session, tree, vault, member)
+        return pseudonymise(session, tree, vault, member, record_id)
 
     @timer(interval=3600, eager=True)
     def erase_former_members(self) -> bool:

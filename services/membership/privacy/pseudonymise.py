@@ -6,7 +6,7 @@ member under the old id. Events name the new record only later, for example when
 """
 
 import secrets
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
@@ -22,7 +22,7 @@ from infra.localisation.texts import TEXTS
 from infra.programme.retention import RETENTION
 from infra.programme.tree import ROOT, Tree
 from infra.security import context
-from infra.validation.fields import UnitCode
+from infra.validation.fields import NewId, UnitCode
 from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.events import MemberTransferred
@@ -44,6 +44,13 @@ CODE_NAMES = TEXTS["code_names"]
 
 
 @dataclass(frozen=True, kw_only=True)
+class PseudonymiseRequest:
+    """`id` is a random id, by which a repeated request is recognised. It is not stored."""
+
+    id: NewId = field(default_factory=uuid4)
+
+
+@dataclass(frozen=True, kw_only=True)
 class CodeNameResponse:
     """The record that replaces a pseudonymised member's. Its link to the old one is not stored."""
 
@@ -52,7 +59,20 @@ class CodeNameResponse:
     unit: UnitCode
 
 
-def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> CodeNameResponse:
+def derive_record_id(vault: Vault, member_id: UUID, request: PseudonymiseRequest) -> UUID:
+    """Return the id for the new record, which only a repetition of the request leads to again."""
+    digest = vault.digest("pseudonymise", {"member_id": member_id, "id": request.id})
+    return UUID(bytes=digest[:16], version=4)
+
+
+def describe_code_name(vault: Vault, member: Member) -> CodeNameResponse:
+    name = vault.decrypt(member.personal)["name"]
+    return CodeNameResponse(id=member.id, code_name=name, unit=member.joined_unit)
+
+
+def pseudonymise(
+    session: Session, tree: Tree, vault: Vault, member: Member, record_id: UUID | None = None
+) -> CodeNameResponse:
     """Pseudonymise a current member: erase them, and add a record with a code name.
 
     The caller takes the same locks as for `erase_member`. The audit entry names neither record.
@@ -75,7 +95,8 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
     session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
     record(session, "member_pseudonymised", branch, [None])
     year = str(member.joined_on.year) if member.joined else None
-    return _add_code_name(session, vault, branch, year)
+    # `new_id` would tell when the record was made.
+    return _add_code_name(session, vault, record_id or uuid4(), branch, year)
 
 
 def _is_in_callers_units(tree: Tree, unit: str) -> bool:
@@ -138,7 +159,7 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
 
 
 def _add_code_name(
-    session: Session, vault: Vault, branch: str, year: str | None
+    session: Session, vault: Vault, record_id: UUID, branch: str, year: str | None
 ) -> CodeNameResponse:
     """Add the new record. It has only the branch and the year of joining.
 
@@ -148,7 +169,7 @@ def _add_code_name(
     name = f"{CODE_NAMES['prefix']} {word} {secrets.randbelow(9000) + 1000}"
     request = MemberRequest(name=name, unit=branch, joined_on=year, source="import")
     member = Member(
-        id=uuid4(),  # `new_id` would tell when the record was made.
+        id=record_id,
         has_code_name=True,
         status="member",
         unit=branch,
@@ -163,4 +184,4 @@ def _add_code_name(
     session.add(member)
     session.flush()
     index_names(session, vault, {member.id: name})
-    return CodeNameResponse(id=member.id, code_name=name, unit=branch)
+    return describe_code_name(vault, member)

@@ -8,17 +8,20 @@ voids the member's events and publishes them again, and also tells the fee syste
 `republish_if_outdated` does nothing, except after a failover that may have lost a correction.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from marshmallow import validate
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Problem
 from infra.database import Updated
 from infra.events import outbox
-from infra.validation.fields import ChoiceField
+from infra.validation.fields import ChoiceField, check_distinct
 from services.membership.member_details.events import (
     DEPARTURE_REASONS,
     MemberLeft,
@@ -50,6 +53,47 @@ class DepartureRequest(Revised):
     """The day on which the member left, which is today or earlier."""
     reason: Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
     """Why the member left."""
+
+
+DepartingIds = Annotated[list[UUID], validate.Length(min=1, max=100), check_distinct]
+"""The members of one request, who are few enough not to delay other requests."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeparturesRequest:
+    """Several members who left on the same day, for the same reason."""
+
+    member_ids: DepartingIds
+    left_on: date
+    reason: Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeparturesResponse:
+    ended_ids: list[UUID]
+
+
+def end_memberships(
+    session: Session, members: Sequence[Member], request: DeparturesRequest
+) -> DeparturesResponse:
+    """End the locked members' memberships, and pass over any that is refused.
+
+    For example, the caller may not end the membership of a chair. Raises the first refusal if no
+    membership could be ended.
+    """
+    departure = DepartureRequest(left_on=request.left_on, reason=request.reason)
+    ended_ids = []
+    refusals = []
+    for member in members:
+        try:
+            with session.begin_nested():
+                end_membership(session, member, departure)
+            ended_ids.append(member.id)
+        except Problem as refusal:
+            refusals.append(refusal)
+    if not ended_ids:
+        raise refusals[0]
+    return DeparturesResponse(ended_ids=ended_ids)
 
 
 def end_membership(

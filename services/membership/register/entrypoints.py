@@ -23,12 +23,16 @@ from infra.database import Created
 from infra.database.change_log import record_effects
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.programme.tree import Tree
 from infra.service import http, timer
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
+from services.membership.joining.prospects.asks import replace_ask
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details import confirmation
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
@@ -41,7 +45,7 @@ from services.membership.member_details.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_details.revisions import check_revision
+from services.membership.member_details.revisions import guard_revision
 from services.membership.member_details.schemas import (
     ChangedMemberResponse,
     MemberRequest,
@@ -66,8 +70,14 @@ from services.membership.register.departure_undo import (
     EndedResponse,
     RestoredMemberResponse,
     VoidDepartureRequest,
+    VoidDeparturesRequest,
 )
-from services.membership.register.departures import DepartureRequest
+from services.membership.register.departures import (
+    DepartureRequest,
+    DeparturesRequest,
+    DeparturesResponse,
+)
+from services.membership.register.joining_by_phone import JoinAfterCallRequest
 from services.membership.register.moves import TransferRequest
 from services.membership.register.new_memberships import check_joined_recently, join, join_all
 from services.membership.register.rejoining import RejoinRequest
@@ -94,6 +104,33 @@ class RegisterEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
         """Register a person who joins the party."""
+        return self._register(session, tree, vault, body)
+
+    @http(
+        "POST",
+        "/members/after-call",
+        "membership:welcome",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def join_after_call(
+        self, session: Session, tree: LockedTree, vault: Vault, body: JoinAfterCallRequest
+    ) -> Created[MemberResponse]:
+        """Record the call in which a prospect agreed to join, and register them as a member.
+
+        Either both are saved or neither is.
+        """
+        lock_identities(session)
+        prospect = get_row(session, Prospect, body.prospect_id, lock=True)
+        check_prospect(self.caller, tree, prospect)
+        # A prospect's asks cannot be changed once they have joined, so the ask comes first.
+        replace_ask(session, prospect, body.ask)
+        session.flush()
+        return self._register(session, tree, vault, body.as_member_request(prospect))
+
+    def _register(
+        self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
+    ) -> Created[MemberResponse]:
         # A registrar or an integration with `membership:write` may also enter old memberships.
         # Other callers may only register people who have just joined.
         if "membership:write" not in self.caller.scopes:
@@ -102,7 +139,6 @@ class RegisterEntrypoints(EntrypointsBase):
                 self.caller.require(PERSONAL_SCOPE)
             check_joined_recently(body)
         try:
-            # This is the use case `new_memberships.join`, and not this method.
             created = join(session, tree, body, vault, partial(self.caller.can_access, tree))
         except Duplicate as duplicate:
             if PERSONAL_SCOPE in self.caller.scopes:
@@ -173,8 +209,8 @@ class RegisterEntrypoints(EntrypointsBase):
         The departure counts for the unit that the member belonged to on that day. If the member was
         transferred afterwards, the record stays in the new `unit`.
         """
-        check_revision(member, body.revision)
-        departures.end_membership(session, member, body)
+        with guard_revision(member, body.revision):
+            departures.end_membership(session, member, body)
         return describe_member(member)
 
     @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
@@ -182,13 +218,37 @@ class RegisterEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, member: Member, body: VoidDepartureRequest
     ) -> RestoredMemberResponse:
         """Undo a member's mistaken departure, and reopen their roles and mentorships."""
-        check_revision(member, body.revision)
         require_access = partial(self.caller.require_access, tree)
-        refusals = departure_undo.void_departure(
-            session, tree, member, body.left_on, require_access
-        )
+        with guard_revision(member, body.revision):
+            refusals = departure_undo.void_departure(
+                session, tree, member, body.left_on, require_access
+            )
         ended = [EndedResponse(id=record_id, reason=why) for record_id, why in refusals.items()]
         return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
+
+    @http("POST", "/departures", "membership:write")
+    def end_memberships(self, session: Session, body: DeparturesRequest) -> DeparturesResponse:
+        """End several memberships, except those that `POST /members/{member_id}/leave` refuses.
+
+        If none can be ended, the response is the first refusal.
+        """
+        members = self._lock_reachable_members(session, body.member_ids)
+        return departures.end_memberships(session, members, body)
+
+    @http("POST", "/departures/void", "membership:write")
+    def void_departures(
+        self, session: Session, tree: LockedTree, body: VoidDeparturesRequest
+    ) -> VoidDeparturesRequest:
+        """Undo several members' departures on one day: all of them, or none."""
+        require_access = partial(self.caller.require_access, tree)
+        for member in self._lock_reachable_members(session, body.member_ids):
+            departure_undo.void_departure(session, tree, member, body.left_on, require_access)
+        return body
+
+    def _lock_reachable_members(self, session: Session, ids: list[UUID]) -> list[Member]:
+        return [
+            self.get_reachable(session, Member, member_id, lock=True) for member_id in sorted(ids)
+        ]
 
     @http(
         "POST",
@@ -212,11 +272,12 @@ class RegisterEntrypoints(EntrypointsBase):
         """
         if "joined_on" in changed_fields(body):
             self.caller.require(PERSONAL_SCOPE)
-        check_revision(member, body.revision)
         if corrections.START_FIELDS.intersection(changed_fields(body)):
             self.caller.require_access(tree, member.joined_unit)
         before = (member.unit, member.left_on, member.departure_reason)
-        corrections.correct_membership(session, tree, member, body, vault.decrypt(member.personal))
+        personal = vault.decrypt(member.personal)
+        with guard_revision(member, body.revision):
+            corrections.correct_membership(session, tree, member, body, personal)
         # Moving a member or changing a departure needs a recent passkey. We only know afterwards
         # whether the correction did either, so we check now. A refusal rolls the correction back.
         if before != (member.unit, member.left_on, member.departure_reason):
@@ -231,8 +292,8 @@ class RegisterEntrypoints(EntrypointsBase):
 
         To undo a transfer, move the member back with the same day.
         """
-        check_revision(member, body.revision)
-        moves.transfer_member(session, tree, member, body)
+        with guard_revision(member, body.revision):
+            moves.transfer_member(session, tree, member, body)
         return describe_member(member)
 
     @http("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
@@ -262,8 +323,8 @@ class RegisterEntrypoints(EntrypointsBase):
         self, session: Session, tree: LockedTree, member: Member, body: RejoinRequest
     ) -> MemberResponse:
         """Start a new membership for a former member."""
-        check_revision(member, body.revision)
-        rejoining.rejoin_member(session, tree, member, body)
+        with guard_revision(member, body.revision):
+            rejoining.rejoin_member(session, tree, member, body)
         return describe_member(member)
 
     @http(
@@ -300,8 +361,8 @@ class RegisterEntrypoints(EntrypointsBase):
         # lock must be taken before the member's, which is why the route loads the member itself.
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
-        check_revision(member, body.revision)
-        update_member(session, member, body, vault)
+        with guard_revision(member, body.revision):
+            update_member(session, member, body, vault)
         if purpose is not None:
             who = self.caller.subject
             log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")

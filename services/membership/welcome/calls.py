@@ -38,7 +38,6 @@ from infra.core.ids import new_id
 from infra.database import Created, UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
-from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.events import outbox
 from infra.localisation import clock
@@ -52,7 +51,6 @@ from services.membership.member_details.access_log import current_actor_columns
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import PastMembership
-from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.vault import Vault
 
 DAYS_TO_NEXT_CALL = {
@@ -192,19 +190,10 @@ def record_call(
     return created
 
 
-def void_call(session: Session, call_id: UUID, require_access: RequireUnit) -> MemberCall:
-    # A merge locks the member before the calls. The same order here avoids a deadlock.
-    member_id = get_row(session, MemberCall, call_id).member_id
-    member = get_row(session, Member, member_id, lock=True)
-    require_access(member.unit)
-    call = get_row(session, MemberCall, call_id, lock=True)
-    if call.member_id != member.id:
-        raise Conflict(
-            "member_merged", "A merge has just moved the call to another member. Try again."
-        )
+def void_call(session: Session, member: Member, call: MemberCall) -> None:
+    """Void a call, so that the previous one is the latest again. Lock the member and the call."""
     with publish_welcomes(session, member):
         call.voided = True
-    return call
 
 
 def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:

@@ -5,18 +5,20 @@ access log. If the request has no `X-Purpose` header, the view leaves those deta
 """
 
 from functools import partial
-from uuid import UUID
+from typing import Annotated
 
 from sqlalchemy.orm import Session
 
 from infra.database import Created
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import event_handler, http
+from infra.transport.api.arguments import UNLOCKED
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from infra.validation.schema import EmptyRequest, from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
@@ -27,6 +29,7 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts, course_facts
+from services.membership.register import call_notes
 from services.membership.register.lists.search import (
     MAX_FOUND,
     PersonSearchRequest,
@@ -37,14 +40,7 @@ from services.membership.register.lists.search import (
 from services.membership.roles.held_roles import list_roles
 from services.membership.roles.schemas import EndRequest, RolesQuery
 from services.membership.welcome import call_lists, mentorship_lists, mentorships
-from services.membership.welcome.calls import (
-    MemberCall,
-    MemberCallRequest,
-    MemberCallResponse,
-    record_call,
-    void_call,
-)
-from services.membership.welcome.journeys import JourneyResponse, describe_journey
+from services.membership.welcome.journeys import JourneyQuery, JourneyResponse, describe_journey
 from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding_events import (
     AttendedData,
@@ -128,39 +124,50 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @http(
         "POST",
-        "/members/<uuid:member_id>/calls",
+        "/members/<uuid:member_id>/call-notes",
         "membership:welcome",
-        response=MemberCallResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def record_member_call(
-        self, session: Session, member: Member, body: MemberCallRequest
-    ) -> Created[MemberCall]:
-        """Record a phone call to a member. Its outcome decides when the next call is due.
+        self,
+        session: Session,
+        tree: LockedTree,
+        vault: Vault,
+        member: Annotated[Member, UNLOCKED],
+        body: call_notes.CallNotes,
+    ) -> call_notes.CallNotes:
+        """Record what came of a phone call to a member: its outcome, a task, a mentor, interests.
 
-        The access token's subject is recorded as the person who called.
+        Either everything is saved or nothing is. The outcome decides when the next call is due, and
+        the access token's subject is recorded as the person who called.
         """
-        return record_call(session, member, body)
+        require_access = partial(self.caller.require_access, tree)
+        call_notes.record_notes(session, tree, vault, member.id, body, require_access)
+        return body
 
     @http(
         "POST",
-        "/member-calls/<uuid:call_id>/void",
+        "/members/<uuid:member_id>/call-notes/void",
         "membership:welcome",
-        response=MemberCallResponse,
-        handler_authorises=("call_id",),
         needs_recent_passkey=False,
         change_log_retention="short",
     )
-    def void_member_call(self, session: Session, call_id: UUID, body: EmptyRequest) -> MemberCall:
-        """Void a call that was recorded by mistake. The previous call becomes the latest again."""
+    def void_member_call(
+        self, session: Session, vault: Vault, member: Member, body: call_notes.VoidCallNotes
+    ) -> call_notes.VoidCallNotes:
+        """Take back a call, a task, a mentor or interests that were recorded by mistake."""
         require_access = partial(self.caller.require_access, self.unit_tree(session))
-        return void_call(session, call_id, require_access)
+        call_notes.void_notes(session, vault, member, body, require_access)
+        return body
 
     @http("GET", "/members/<uuid:member_id>/journey", "membership:read")
-    def get_journey(self, session: Session, member: Member) -> JourneyResponse:
+    def get_journey(self, member: Member, query: JourneyQuery) -> JourneyResponse:
         """Show a member's onboarding progress, from joining to their first volunteer task."""
-        return describe_journey(session, member)
+        if query.wait:
+            self.event_wait.wait_for("training")
+        with self.database.read_only() as session:
+            return describe_journey(session, get_row(session, Member, member.id))
 
     @http("GET", "/path", "membership:read")
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:

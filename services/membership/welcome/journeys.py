@@ -14,7 +14,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.programme.current import PROGRAMME
-from infra.validation.fields import UnitCode
+from infra.validation.fields import QueryBool, UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
@@ -30,6 +30,12 @@ from services.membership.welcome.onboarding import (
     owed_training,
     unknown_past_condition,
 )
+
+
+@dataclass(frozen=True, kw_only=True)
+class JourneyQuery:
+    wait: QueryBool = False
+    """Whether to wait for the training service's latest changes, such as an offer of a course."""
 
 
 @dataclass(frozen=True, kw_only=True)

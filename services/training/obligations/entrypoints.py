@@ -6,7 +6,6 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database import Created
 from infra.database.idempotent_create import CreateResult
 from infra.database.paging import Page
 from infra.events.event import Event
@@ -105,19 +104,19 @@ class ObligationEntrypoints(Service):
         "POST",
         "/offers",
         "training:offer",
-        response=schemas.OfferResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
     def record_offer(
-        self, session: Session, tree: Tree, body: schemas.OfferRequest
-    ) -> Created[Offer]:
-        """Record a conversation in which a member was offered a course session.
+        self, session: Session, tree: Tree, body: schemas.ConversationOffers
+    ) -> schemas.ConversationOffers:
+        """Record the course sessions that a member was offered in a conversation: all, or none.
 
         A member's first offer of a kind of training fulfils the party's obligation to offer it.
         """
         can_access = partial(self.caller.can_access, tree)
-        return offers.record_offer(session, can_access, body)
+        offer_withdrawals.replace_offers(session, can_access, body)
+        return body
 
     @http(
         "POST",

@@ -22,9 +22,11 @@ from services.training.obligations.models import Obligation
 from services.training.obligations.offers import (
     lock_obligations_unless_erased,
     obligations_of_offer,
+    record_offers,
 )
 from services.training.obligations.queries import UnitAccessCheck, require_any_unit
 from services.training.obligations.records import Offer
+from services.training.obligations.schemas import ConversationOffers
 from services.training.obligations.use_cases import (
     lock_obligations,
     recompute_members,
@@ -47,6 +49,19 @@ def withdraw_offer(session: Session, can_access: UnitAccessCheck, offer_id: UUID
     session.flush()
     recompute_obligations(session, obligations, member_states(session, [member_id]))
     return Updated(offer, has_changed=True)
+
+
+def replace_offers(
+    session: Session, can_access: UnitAccessCheck, request: ConversationOffers
+) -> None:
+    """Record the offers and withdraw those that they replace, or raise the first refusal."""
+    replaced = [get_row(session, Offer, offer_id) for offer_id in request.replaces]
+    member_ids = {offer.member_id for offer in request.offers}
+    lock_and_follow_merges(session, member_ids | {offer.member_id for offer in replaced})
+    for outcome in record_offers(session, can_access, request.offers):
+        outcome.result()
+    for offer in replaced:
+        withdraw_offer(session, can_access, offer.id)
 
 
 def withdraw_offers_of_kind(

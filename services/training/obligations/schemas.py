@@ -3,6 +3,8 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from marshmallow.validate import Length
+
 from infra.core.ids import new_id
 from infra.domain.organisation.departures import JoinedData
 from infra.programme.tree import ROOT
@@ -144,6 +146,14 @@ class OfferRequest:
     session_id: UUID
     offered_on: date
     via: Annotated[str | None, ChoiceField(*CHANNELS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationOffers:
+    """The offers of one conversation. `replaces` names offers that these correct."""
+
+    offers: Annotated[list[OfferRequest], Length(1, len(OBLIGATION_KINDS))]
+    replaces: Annotated[list[UUID], Length(max=len(OBLIGATION_KINDS))] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -154,7 +154,8 @@ class SeededData:
         good = {"unit": self.home, "goal": "conversations"} | example_of(op).query
         if op.path == "/unsubscribe":
             good["token"] = self.mail.unsubscribe_token
-        return {name: value for name, value in good.items() if name in op.query}
+        values = {name: value for name, value in good.items() if name in op.query}
+        return {name: value(self) if callable(value) else value for name, value in values.items()}
 
 
 def _module_of(op: Operation) -> str:

@@ -24,7 +24,7 @@ class Example:
     body: Callable[[SeededData], Body] | None = None
     path: PathValues = field(default_factory=dict)
     """Overrides `IN_PATHS`."""
-    query: dict[str, str] = field(default_factory=dict)
+    query: dict[str, str | Callable[[SeededData], str]] = field(default_factory=dict)
     extra_scope: str = ""
     """A scope that this request needs besides the route's own, such as one that it grants."""
     conflict: Body | None = None

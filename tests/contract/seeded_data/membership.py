@@ -125,8 +125,8 @@ class MembershipFactory(Factory):
 
     def member_call(self) -> str:
         """Record a call to `seeded.member_id`, and return the call's id."""
-        path = f"/members/{self.seeded.member_id}/calls"
-        return str(self.write("POST", path, _member_call(self.seeded))["id"])
+        path = f"/members/{self.seeded.member_id}/call-notes"
+        return str(self.write("POST", path, {"call": _member_call(self.seeded)})["call"]["id"])
 
     def joining_code(self, **changes: Any) -> Body:
         """Send the form for joining, and return the request that confirms it."""
@@ -329,6 +329,27 @@ def _ask(_: SeededData) -> Body:
 
 def _member_call(_: SeededData) -> Body:
     return {"id": str(uuid4()), "called_on": str(TODAY), "answer": "will_pay"}
+
+
+def _call_notes(seeded: SeededData) -> Body:
+    since = {"unit": seeded.home, "started_on": str(TODAY)}
+    return {
+        "call": _member_call(seeded),
+        "task": {"id": str(uuid4()), "title": "Koka kaffe", **since},
+        "mentorship": {"id": str(uuid4()), "mentor_id": seeded.membership.mentor_id, **since},
+        "added_interests": ["vård"],
+        "removed_interests": ["skola"],
+    }
+
+
+def _join_after_call(seeded: SeededData) -> Body:
+    person = people.fake_person()
+    return {
+        "id": str(uuid4()),
+        "prospect_id": seeded.membership.prospect(),
+        "ask": _ask(seeded) | {"answer": "joined"},
+        **{name: person[name] for name in ("name", "email", "phone")},
+    }
 
 
 def _held_role(seeded: SeededData) -> Body:
@@ -547,6 +568,12 @@ EXAMPLES = {
     "membership POST /call-list/search": Example(
         lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),
+    "membership GET /duplicates/preview": Example(
+        query={
+            "first": lambda seeded: min(seeded.membership.alike),
+            "second": lambda seeded: max(seeded.membership.alike),
+        }
+    ),
     "membership POST /duplicates/dismiss": Example(
         lambda seeded: {
             "first": seeded.membership.member(),
@@ -706,7 +733,6 @@ EXAMPLES = {
     "membership PATCH /me/willingness": Example(
         lambda _: {"tasks": True, "offices": True}, replay="harmless"
     ),
-    "membership POST /member-calls/{call_id}/void": Example(empty, replay="harmless"),
     "membership POST /member-list/search": Example(
         lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),
@@ -732,8 +758,28 @@ EXAMPLES = {
         extra_scope="membership:write",
         replay="harmless",
     ),
-    "membership POST /members/{member_id}/calls": Example(
-        _member_call, conflict={"answer": "later"}
+    "membership POST /members/after-call": Example(_join_after_call, replay="differs"),
+    "membership POST /members/{member_id}/call-notes": Example(
+        _call_notes,
+        path={"member_id": lambda seeded: seeded.membership.member()},
+        replay="harmless",
+    ),
+    "membership POST /members/{member_id}/call-notes/void": Example(
+        lambda seeded: {"call_id": seeded.membership.member_call()},
+        path={"member_id": lambda seeded: seeded.member_id},
+        replay="harmless",
+    ),
+    "membership POST /departures": Example(
+        lambda seeded: {
+            "member_ids": [seeded.membership.member()],
+            "left_on": str(TODAY),
+            "reason": "unpaid",
+        },
+        replay="harmless",
+    ),
+    "membership POST /departures/void": Example(
+        lambda seeded: {"member_ids": [seeded.membership.former_member()], "left_on": str(TODAY)},
+        replay="harmless",
     ),
     "membership POST /members/{member_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/opt-out": Example(
@@ -836,10 +882,8 @@ EXAMPLES = {
     ),
     "membership POST /prospects/{prospect_id}/asks": Example(_ask, conflict={"by": "2"}),
     "membership POST /prospects/{prospect_id}/bounce/remove": Example(empty, replay="harmless"),
-    "membership POST /prospects/{prospect_id}/discard": Example(
-        empty,
-        path={"prospect_id": lambda seeded: seeded.membership.invited_prospect()},
-        replay="harmless",
+    "membership POST /prospects/discard": Example(
+        lambda seeded: {"prospect_ids": [seeded.membership.invited_prospect()]}, replay="harmless"
     ),
     "membership POST /prospects/{prospect_id}/erase": Example(empty, replay="harmless"),
     "membership POST /tasks": Example(_task, conflict={"title": "En annan"}),

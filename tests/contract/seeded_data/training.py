@@ -28,7 +28,7 @@ class TrainingFactory(Factory):
     def offer(self, **changes: Any) -> str:
         """Offer a training course to `seeded.member_id` and return the offer's id."""
         body = {**_offer(self.seeded), **changes}
-        return str(self.write("POST", "/offers", body)["id"])
+        return str(self.write("POST", "/offers", {"offers": [body]})["offers"][0]["id"])
 
     def course(self, **changes: Any) -> str:
         """Create a course and return its id."""
@@ -175,7 +175,9 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "training POST /offers": Example(_offer, conflict={"via": "letter"}),
+    "training POST /offers": Example(
+        lambda seeded: {"offers": [_offer(seeded)]}, replay="harmless"
+    ),
     "training POST /offers/batch": Example(
         lambda seeded: {"items": [_offer(seeded)]}, replay="harmless"
     ),

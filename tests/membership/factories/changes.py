@@ -23,6 +23,7 @@ from services.membership.register.merging.merge_undo import void_merge
 from services.membership.register.merging.merges import merge_members
 from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.updates import update_member
+from services.membership.welcome.calls import MemberCall, void_call
 from tests.membership.concurrency import locked
 from tests.membership.factories.imports import import_values
 from tests.membership.factories.members import create_member, leave, transfer
@@ -106,3 +107,8 @@ class Changes:
     def _run(self, use_case: Callable[..., object], *arguments: Any) -> None:
         with self.database.transaction() as session:
             use_case(session, *arguments)
+
+
+def void_stored_call(session: Session, call_id: UUID) -> None:
+    call = session.get_one(MemberCall, call_id)
+    void_call(session, session.get_one(Member, call.member_id), call)

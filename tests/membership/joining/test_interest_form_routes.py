@@ -103,7 +103,7 @@ def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) ->
     assert [count_prospects(embedded, activity_id) for activity_id in (first, second)] == [0, 1]
 
     (spam,) = (key for key, name in prospects(embedded).items() if name == "Kim Ek")
-    assert embedded.call("POST", "membership", f"/prospects/{spam}/discard", {}).ok
+    assert embedded.call("POST", "membership", "/prospects/discard", {"prospect_ids": [spam]}).ok
     assert [count_prospects(embedded, activity_id) for activity_id in (first, second)] == [0, 0]
 
 

@@ -144,7 +144,12 @@ def test_history_follows_unit_and_scope(site: System) -> None:
     path = f"/members/{member['id']}"
     hold_activity(site, "Hemma", member_ids=[member["id"]])
     hold_activity(site, "Borta", "1281", member_ids=[member["id"]])
-    create(site, "membership", f"{path}/calls", called_on=TODAY, answer="wants_to_leave")
+    create(
+        site,
+        "membership",
+        f"{path}/call-notes",
+        call={"called_on": TODAY, "answer": "wants_to_leave"},
+    )
 
     whole = fetch(site, f"{path}/history")
     names_only = fetch(site, f"{path}/history", site.token("history:read", "1280"))

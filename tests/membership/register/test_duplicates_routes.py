@@ -124,7 +124,7 @@ def test_higher_unit_cannot_compare_unseen_within_one_branch(membership: Client)
     same = {"email": "sambo@example.se", "personal_number": None, "unit": "0882"}
     first, second = sorted(post_person(membership, **same)["id"] for _ in range(2))
 
-    membership.get(f"/duplicates?first={first}&second={second}&unit=SE", purpose="Jämföra")
+    membership.get(f"/duplicates/preview?first={first}&second={second}&unit=SE", purpose="Jämföra")
 
     logs = (membership.access_log(member_id) for member_id in (first, second))
     assert [entry["is_withheld"] for log in logs for entry in log] == [False, False]
@@ -133,15 +133,62 @@ def test_higher_unit_cannot_compare_unseen_within_one_branch(membership: Client)
 def test_comparing_across_branches_is_withheld_from_both_members(membership: Client) -> None:
     same = {"email": "granne@example.se", "personal_number": None}
     first, second = sorted(post_person(membership, unit=u, **same)["id"] for u in ("0880", "0881"))
-    path = f"/duplicates?first={first}&second={second}"
+    path = f"/duplicates/preview?first={first}&second={second}"
 
-    [pair] = membership.get(f"{path}&unit=SE", purpose="Jämföra")["items"]
+    pair = membership.get(f"{path}&unit=SE", purpose="Jämföra")
 
     assert [member["personal"]["email"] for member in pair["members"]] == [same["email"]] * 2
     logs = (membership.access_log(member_id) for member_id in (first, second))
     assert [entry["is_withheld"] for log in logs for entry in log] == [True, True]
-    assert membership.get(f"{path}&unit=0880", purpose="Jämföra")["items"] == []
-    assert "members" not in membership.get(f"{path}&unit=SE")["items"][0]
+    assert membership.get(f"{path}&unit=0880", purpose="Jämföra")["members"] == []
+    assert membership.send("GET", f"{path}&unit=SE").status_code == 422
+
+
+@pytest.mark.parametrize("left_on", [None, "2024-06-01", "2024-12-01"])
+@pytest.mark.parametrize("kept", [0, 1])
+def test_preview_shows_what_the_merge_leaves(
+    membership: Client, left_on: str | None, kept: int
+) -> None:
+    old = {"phone": None, "city": "Lund", "birth_date": "1980", "paid_until": "2025-12-31"}
+    new = {
+        "unit": "1281",
+        "joined_on": "2024-10-01",
+        "street": "Torget 1",
+        "birth_date": "1980-01-02",
+    }
+    ids = [
+        post_person(membership, personal_number=None, **details)["id"]
+        for details in (old | {"joined_on": "2020"}, new)
+    ]
+    if left_on:
+        membership.post(f"/members/{ids[0]}/leave", {"left_on": left_on, "reason": "unpaid"})
+
+    previews = membership.get(f"/duplicates/preview?first={ids[0]}&second={ids[1]}", purpose="Se")
+
+    assert [membership.readers(member_id)[-1][1] for member_id in ids] == ["read", "read"]
+    merge = previews["merges"][kept]
+    assert merge["rejoins"] == (kept == 0 and left_on == "2024-06-01")
+    dropped = previews["members"][1 - kept]
+    body = {"into": ids[kept], "rejoins": merge["rejoins"], "revision": dropped["revision"]}
+    assert membership.post(f"/members/{dropped['id']}/merge", body)[0] == 200
+    remaining = membership.get(f"/members/{ids[kept]}", purpose="Se")
+    assert {name: remaining[name] for name in merge["result"]} == merge["result"]
+
+
+@pytest.mark.parametrize("are_different", [True, False])
+def test_undone_merge_is_listed_again_unless_they_are_two_people(
+    membership: Client, are_different: bool
+) -> None:
+    unit = "0883" if are_different else "0884"
+    same = {"email": f"{unit}@example.se", "personal_number": None, "unit": unit}
+    first, second = (post_person(membership, **same)["id"] for _ in range(2))
+    membership.post(f"/members/{first}/merge", {"into": second})
+
+    for _ in range(2):
+        body = {"are_different": are_different}
+        assert membership.post(f"/members/{first}/merge/void", body)[0] == 200
+
+    assert len(get_duplicates(membership, unit)) == (0 if are_different else 1)
 
 
 @pytest.mark.parametrize("stale", ["revision", "into_revision"])

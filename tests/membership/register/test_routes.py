@@ -118,6 +118,7 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
         stale = current["revision"]
         status, current = membership.post(f"{path}/{action}", {**body, "revision": stale})
         assert status == 200, action
+        assert membership.post(f"{path}/{action}", {**body, "revision": stale}) == (200, current)
 
 
 def test_birth_date_cannot_be_found_by_trying_joining_days(membership: Client) -> None:
@@ -375,3 +376,36 @@ def test_only_the_new_unit_handles_a_departure_before_a_transfer(membership: Cli
     assert membership.post(f"{path}/correct", {"source": "union"}, new_unit)[0] == 403
     assert membership.post(f"{path}/correct", {"left_on": "2024-12-09"}, new_unit)[0] == 200
     assert membership.post(f"{path}/leave/void", {"left_on": "2024-12-09"}, new_unit)[0] == 200
+
+
+def test_several_departures_pass_over_a_refusal_and_are_undone_together(membership: Client) -> None:
+    ids = sorted(membership.post_member()["id"] for _ in range(2))
+    too_new = membership.post_member(joined_on="2024-10-01")["id"]
+    day = {"left_on": "2024-09-01"}
+    body = {"member_ids": [too_new, *ids], "reason": "unpaid", **day}
+
+    def statuses() -> list[str]:
+        return [membership.get(f"/members/{member_id}")["status"] for member_id in [*ids, too_new]]
+
+    for _ in range(2):
+        assert membership.post("/departures", body) == (200, {"ended_ids": ids})
+    assert membership.post("/departures", body | {"member_ids": [too_new]})[0] == 422
+    assert statuses() == ["left", "left", "member"]
+
+    membership.post(f"/members/{too_new}/leave", {"left_on": "2024-11-01", "reason": "unpaid"})
+    assert membership.post("/departures/void", {"member_ids": [*ids, too_new], **day})[0] == 422
+    assert statuses() == ["left", "left", "left"]
+    assert membership.post("/departures/void", {"member_ids": ids, **day})[0] == 200
+    assert statuses() == ["member", "member", "left"]
+
+
+def test_repeated_pseudonymising_shows_the_same_code_name(membership: Client) -> None:
+    path = f"/members/{membership.post_member()['id']}/pseudonymise"
+    body = {"id": str(uuid4())}
+
+    first, again = (membership.post(path, body) for _ in range(2))
+
+    assert first[0] == 200
+    assert again == first
+    assert first[1]["id"] != body["id"]
+    assert membership.post(path, {"id": str(uuid4())})[0] == 409

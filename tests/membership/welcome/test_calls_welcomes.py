@@ -21,11 +21,12 @@ from services.membership.register.departures import DepartureRequest, end_member
 from services.membership.register.merging.merge_undo import void_merge
 from services.membership.register.merging.merges import merge_members
 from services.membership.register.rejoining import RejoinRequest, rejoin_member
-from services.membership.welcome.calls import publish_welcomes, void_call
+from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.journeys import WelcomeCall, describe_journey
 from services.membership.welcome.people_to_call import describe_people
 from tests.membership.concurrency import locked
 from tests.membership.factories.calls import call_member
+from tests.membership.factories.changes import void_stored_call
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.prospects import ask_prospect, create_prospect
 
@@ -79,7 +80,7 @@ def test_welcome_is_voided_with_its_last_call(database: Database, vault: Vault) 
 
     for call, count in ((first, 1), (second, 0), (second, 0)):
         with database.transaction() as session:
-            void_call(session, call.id, lambda _: None)
+            void_stored_call(session, call.id)
         assert len(welcomes(database)) == count
 
 
@@ -90,7 +91,7 @@ def test_welcome_is_voided_after_the_deadline_is_shortened(
     monkeypatch.setattr("services.membership.welcome.calls.WELCOME_WITHIN", timedelta(days=3))
 
     with database.transaction() as session:
-        void_call(session, call.id, lambda _: None)
+        void_stored_call(session, call.id)
     assert welcomes(database) == []
 
 
@@ -150,7 +151,7 @@ def test_journey_tells_first_call_from_first_conversation(database: Database, va
         call_member(database, member, answer, days)
 
     with database.transaction() as session:
-        void_call(session, mistake.id, lambda _: None)
+        void_stored_call(session, mistake.id)
         step = describe_journey(session, session.get_one(Member, member)).welcome_call
 
     assert step == WelcomeCall(due_on=ago(2), called_on=ago(6), completed_on=ago(1))

@@ -15,13 +15,12 @@ def test_training_offer_appears_in_journey(system: System) -> None:
     offer = {"member_id": member, "session_id": session_id, "offered_on": today}
     joined = system.call("POST", "membership", "/members", {"id": member, **joining})
     system.settle()
-    offered = system.call("POST", "training", "/offers", offer)
-    system.settle()
+    offered = system.call("POST", "training", "/offers", {"offers": [offer]})
 
-    journey = system.call("GET", "membership", f"/members/{member}/journey").json()
+    journey = system.call("GET", "membership", f"/members/{member}/journey?wait=true").json()
 
     assert joined.status_code == 201
-    assert offered.status_code == 201
+    assert offered.status_code == 200
     assert journey["introduction"]["offered_on"] == today
     assert journey["introduction"]["due_on"] == clock.add_months(clock.today(), 1).isoformat()
     due = clock.add_months(clock.today(), 6).isoformat()

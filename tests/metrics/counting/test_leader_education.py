@@ -390,8 +390,8 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
 
     session_id = plan_session(system, unit, "leader_education")
     offer = {"member_id": member, "session_id": session_id, "offered_on": day}
-    response = system.call("POST", "training", "/offers", offer)
-    assert response.status_code == 201, response.text
+    response = system.call("POST", "training", "/offers", {"offers": [offer]})
+    assert response.status_code == 200, response.text
     system.settle()
     result = fetch_goal(system, GOAL, unit, year)
     assert result["value"] == 1

@@ -82,8 +82,8 @@ def test_training_offer_is_counted_in_year_of_its_deadline(system: System) -> No
     system.settle()
     session_id = plan_session(system, unit, "member_education")
     offer = {"member_id": member, "session_id": session_id, "offered_on": "2022-02-28"}
-    response = system.call("POST", "training", "/offers", offer)
-    assert response.status_code == 201, response.text
+    response = system.call("POST", "training", "/offers", {"offers": [offer]})
+    assert response.status_code == 200, response.text
     system.settle()
     assert fetch_goal(system, "member_education_offered", unit, 2022)["value"] == 1.0
     assert fetch_goal(system, "digital_introduction_offered", unit, 2021)["value"] == 0.0

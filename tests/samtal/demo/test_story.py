@@ -133,7 +133,7 @@ def test_demo_branch_has_to_dos(today: date) -> None:
     assert "/interest" in paths
     own = [member for member in members_of(today) if member["unit"].startswith(DEMO_BRANCH)]
     new = [member for member in own if (today - member["joined_on"]).days < 30]
-    assert sum(f"/members/{member['id']}/calls" not in paths for member in new) >= 3
+    assert sum(f"/members/{member['id']}/call-notes" not in paths for member in new) >= 3
     assert {member["phone"] for member in own} <= {*people.FIXED_NUMBERS, *people.MOBILE_NUMBERS}
     assert {member["phone"] for member in new} <= set(people.MOBILE_NUMBERS)
     assert all("email" in member for member in own if (today - member["joined_on"]).days > 180)

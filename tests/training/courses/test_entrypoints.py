@@ -212,7 +212,7 @@ def test_member_of_another_unit_is_refused_like_an_unknown_id(client: Client) ->
             ("POST", f"{path}/enrolments", {"member_ids": [str(member_id)]}),
             ("POST", f"{path}/enrolments/{member_id}/withdraw", {}),
             ("POST", f"{path}/completions", member | {"completed_on": today}),
-            ("POST", "/offers", member | {"session_id": coming, "offered_on": today}),
+            ("POST", "/offers", {"offers": [member | {"session_id": coming, "offered_on": today}]}),
             ("POST", f"/members/{member_id}/offers/withdraw", {"kind": "member_education"}),
             ("GET", f"/members/{member_id}/courses", None),
         ]

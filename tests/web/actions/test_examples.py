@@ -10,7 +10,7 @@ from tests.web.steps.members import add_member
 pytestmark = pytest.mark.required
 
 
-@pytest.mark.action("features/calls/call_form:CallForm:save")
+@pytest.mark.action("features/calls/call_form:createCallForm:save")
 def test_call_with_a_task(trial, page, embedded):
     add_member(embedded, "1280", "Nora Nykvist", phone="+46701740651")
     sign_in(page, embedded, "welcome_officer")
@@ -23,7 +23,9 @@ def test_call_with_a_task(trial, page, embedded):
     def edit():
         page.get_by_label("Första sysslan").fill("Dela ut flygblad")
 
-    trial("/calls?list=newcomers", fill, "Spara", edit, no_again="The member has left the list.")
+    history = {"membership.held_role where voided": "The edit voids the first task."}
+    no_again = "The member has left the list."
+    trial("/calls?list=newcomers", fill, "Spara", edit, no_again=no_again, history=history)
 
 
 @pytest.mark.action("screens/campaign/campaigns/campaign_form:createCampaign:save")

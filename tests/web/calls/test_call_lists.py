@@ -416,7 +416,7 @@ def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> No
     expect(page.locator("a[href^='sms:']")).to_have_count(0)
 
 
-def test_other_answer_takes_back_the_call_of_a_failed_joining(page: Page, embedded: System) -> None:
+def test_refused_joining_leaves_no_call_behind(page: Page, embedded: System) -> None:
     unit = unused_branch()
     name = "Linnéa Lindén"
     send_form(embedded, unit)
@@ -435,25 +435,3 @@ def test_other_answer_takes_back_the_call_of_a_failed_joining(page: Page, embedd
     history = page.locator(".card").filter(has=page.get_by_role("heading", name="Historik"))
     expect(history).to_contain_text("Tackade nej")
     expect(history).not_to_contain_text("Blev medlem")
-
-
-def test_retry_replaces_a_saved_task_that_was_edited(page: Page, embedded: System) -> None:
-    unit = unused_branch()
-    name = "Nora Nykvist"
-    add_member(embedded, unit, name)
-    sign_in(page, embedded, unit=unit)
-    page.goto("/calls?list=newcomers")
-    answer(page, name, "Vi pratade")
-    task = page.get_by_role("textbox", name="Första sysslan")
-    task.fill("Koka kaffe")
-    page.route("**/members/*/calls", lambda route: route.abort())
-    press_last(page, "Spara")
-    expect(page.get_by_role("alert")).to_contain_text("Inget svar från servern")
-
-    page.unroute("**/members/*/calls")
-    task.fill("Baka bullar")
-    press_last(page, "Spara")
-
-    expect(page.get_by_role("dialog")).to_have_count(0)
-    roles = embedded.call("GET", "membership", f"/roles?unit={unit}&open=true").json()["items"]
-    assert [role["title"] for role in roles if role["title"]] == ["Baka bullar"]

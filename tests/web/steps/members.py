@@ -6,7 +6,7 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from infra.localisation.clock import today
+from infra.localisation.clock import now, rfc3339, today
 from tests.conftest import System
 from tests.web.controls import click, press, press_last
 from tests.web.menus import choose_list
@@ -21,6 +21,11 @@ def create(system: System, service: str, path: str, body: dict[str, Any]) -> Any
 def add_member(system: System, unit: str, name: str, **changes: Any) -> Any:
     body = {"unit": unit, "source": "digital", "joined_on": str(today()), "name": name}
     return create(system, "membership", "/members", {**body, **changes})
+
+
+def add_prospect(system: System, unit: str, name: str, **changes: Any) -> Any:
+    body = {"unit": unit, "source": "conversation", "consent_at": rfc3339(now()), "name": name}
+    return create(system, "membership", "/prospects", {**body, "phone": "+46701740651", **changes})
 
 
 def open_list(page: Page, label: str, count: int) -> None:

@@ -47,7 +47,7 @@ def join_and_pay(page: Page, system: System) -> None:
     members = ok(system.call("GET", "membership", "/members"))["items"]
     [member_id] = [member["id"] for member in members if not member["paid_until"]]
     call = {"called_on": str(clock.today()), "answer": "reached"}
-    ok(system.call("POST", "membership", f"/members/{member_id}/calls", call))
+    ok(system.call("POST", "membership", f"/members/{member_id}/call-notes", {"call": call}))
     page.get_by_role("link", name="Till Min sida").click()
     expect(page.get_by_text("Vi har ingen betalning registrerad")).to_be_visible()
     expect(page.get_by_text("Ditt medlemskap bekräftas när")).to_have_count(0)

@@ -1,6 +1,7 @@
 // Made by scripts/generate-documents from the OpenAPI document of training.
 export const limits = {
   CompletionsBatch: {"items": {"maxItems": 1000}},
+  ConversationOffers: {"offers": {"maxItems": 3}, "replaces": {"maxItems": 3}},
   CourseChange: {"title": {"maxLength": 200}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "link": {"maxLength": 500}},
   CourseRequest: {"title": {"maxLength": 200}, "unit": {"maxLength": 64}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "required": {"maxItems": 20}, "link": {"maxLength": 500}},
   EnrolRequest: {"member_ids": {"maxItems": 1000}},

@@ -1,8 +1,7 @@
-/** The field for choosing a new member's mentor. */
+/** The field for choosing a new member's mentor. Its value is the whole `Mentor`, or null. */
 
 /** @import { Fields } from "../../ui/fields.js" */
 import { get } from "../../api/client.js";
-import { markFormDirty } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { openPicker } from "../../ui/pickers.js";
@@ -17,8 +16,6 @@ export const fetchMentors = async (member_id) =>
     .mentors;
 
 export class MentorField {
-  /** @type {Membership["Mentor"] | undefined} */
-  chosen;
   #hasNone = false;
   #memberId;
 
@@ -27,7 +24,8 @@ export class MentorField {
     this.#memberId = memberId;
   }
 
-  async #choose() {
+  /** @param {(mentor: Membership["Mentor"]) => void} onPick */
+  async #choose(onPick) {
     // After a failure, the picker tries again and shows the error.
     let mentors = await fetchMentors(this.#memberId).catch(() => undefined);
     this.#hasNone = mentors?.length === 0;
@@ -41,32 +39,26 @@ export class MentorField {
     const label = t("calls.mentor_search");
     const title = t("calls.mentor_choose");
     const none = t("calls.mentor_not_found");
-    this.chosen = (await openPicker({ title, label, none, search, name: contactName, description })) ?? this.chosen;
-    if (this.chosen) markFormDirty();
-    rerender();
-  }
-
-  #clear() {
-    this.chosen = undefined;
-    rerender();
+    const picked = await openPicker({ title, label, none, search, name: contactName, description });
+    if (picked) onPick(picked);
   }
 
   /** @param {Fields} fields */
   render(fields) {
+    const { value: chosen, set } = fields.state("mentor_id", /** @type {Membership["Mentor"] | null} */ (null));
     // A new tab keeps what is typed into the call's form.
     const add = html`<a href=${buildUrl("/roles/tasks", { list: "mentors" })} target="_blank">${t("calls.mentor_add")}</a>`;
-    const hint = this.chosen ? t("mentors.tell") : this.#hasNone ? html`${t("calls.mentor_none")} ${add}` : null;
+    const hint = chosen ? t("mentors.tell") : this.#hasNone ? html`${t("calls.mentor_none")} ${add}` : null;
     const field = fields.declare("mentor_id", t("calls.mentor"), {
       isOptional: true,
       hint,
       errorMessage: t("calls.mentor_invalid"),
     });
-    const { chosen } = this;
     return html`<fieldset class="choices" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
       <legend class="ds-label">${field.label}</legend>${field.hint}
       <div class="buttons">
-        ${button(chosen ? contactName(chosen) : t("calls.mentor_choose"), () => this.#choose(), { icon: "users" })}
-        ${chosen && button(t("calls.mentor_clear"), () => this.#clear(), { variant: "tertiary", icon: "x", isIconOnly: true })}
+        ${button(chosen ? contactName(chosen) : t("calls.mentor_choose"), () => this.#choose(set), { icon: "users" })}
+        ${chosen && button(t("calls.mentor_clear"), () => set(null), { variant: "tertiary", icon: "x", isIconOnly: true })}
       </div>${field.error}</fieldset>`;
   }
 }

@@ -9,106 +9,23 @@
  *     prospect.wishes      what they have asked for on a public form, such as to come to an activity
  *     do_not_call          they have asked not to be phoned
  *     email_bounced        their e-mail address does not work
- *
- * The history lists the latest call, and for a member also the courses offered, a voluntary task and a mentor. The officer
- * can remove each of these, in case it was recorded by mistake.
  */
 
 /** @import { Session } from "../../types.js" */
 /** @import { Person } from "./cells.js" */
-/** @import { Entry } from "./entries.js" */
 import { post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
-import { formatDay } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { html, nothing } from "../../ui/html.js";
-import { button, descriptionList, itemList, mailLink, phoneLink } from "../../ui/layout.js";
-import { confirmAndMutate, runMutation, showResult } from "../../ui/mutation.js";
+import { button, descriptionList, mailLink, phoneLink } from "../../ui/layout.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
 import { rerender } from "../../ui/render.js";
 import { inviteToActivity, inviteToCourse } from "../members/invite.js";
-import { CallForm } from "./call_form.js";
+import { createCallForm } from "./call_form.js";
 import { COLUMNS, contactName, newcomerReason } from "./cells.js";
-import { STEPS as COURSES, callEntry, mentorEntry, taskEntry, withdrawOffers } from "./entries.js";
+import { listHistory, renderHistory } from "./history.js";
 import { fetchMentors } from "./mentors.js";
 import { renderTextMessageLink } from "./text_message.js";
 import { t } from "./texts/index.js";
-
-/**
- * Most history items have an `entry`, which can `remove` the record, and `add` it again as an undo. The offer of a course
- * instead has `withdraw`, which cannot be undone.
- *
- * @typedef {{entry: Entry} | {withdraw: () => Promise<void>}} Removal
- */
-/** @typedef {{id: string, title: string, day: string, callerName?: string | null} & Removal} HistoryItem */
-
-/**
- * @param {Person} person
- * @param {string} officerId The member id of the signed-in officer.
- * @param {string | undefined} mentorName
- */
-function listHistory(person, officerId, mentorName) {
-  const { call, member } = person;
-  if (member?.left) return [];
-  /** @type {HistoryItem[]} */
-  const items = [];
-  if (call) {
-    const title = t(`calls.answer.${call.answer}`);
-    const entry = callEntry(person, call, officerId);
-    items.push({ id: call.id, title, day: call.called_on, callerName: call.caller_name, entry });
-  }
-  for (const course of COURSES) {
-    const { offered_on, completed_on } = member?.[course] ?? {};
-    if (!offered_on || completed_on) continue;
-    const title = t("calls.offer_made", { training: t(`calls.${course}`) });
-    items.push({ id: course, title, day: offered_on, withdraw: () => withdrawOffers(person, course) });
-  }
-  const { task, mentorship } = member ?? {};
-  if (task) {
-    const title = `${t("calls.task")}: ${task.title}`;
-    items.push({ id: task.id, title, day: task.started_on, entry: taskEntry(person, task) });
-  }
-  if (mentorship) {
-    const title = mentorName ? `${t("calls.mentor")}: ${mentorName}` : t("calls.has_mentor");
-    items.push({ id: mentorship.id, title, day: mentorship.started_on, entry: mentorEntry(person, mentorship) });
-  }
-  return items;
-}
-
-/**
- * @param {Person} person
- * @param {HistoryItem} item
- */
-function removeHistoryItem(person, item) {
-  const { id, title } = item;
-  const successMessage = t("calls.removed", { name: contactName(person), what: title });
-  if ("withdraw" in item) {
-    const question = { title, message: t("calls.withdraw_offer"), confirmLabel: t("calls.remove") };
-    return confirmAndMutate(question, async () => {
-      await item.withdraw();
-      return { successMessage };
-    });
-  }
-  return runMutation(async () => {
-    await item.entry.remove(id);
-    // The removed record keeps its id, so an undo adds a new record.
-    const restoredId = newId();
-    return { successMessage, undo: () => item.entry.add(restoredId) };
-  });
-}
-
-/**
- * @param {HistoryItem[]} items
- * @param {(item: HistoryItem) => unknown} onRemove
- */
-function renderHistory(items, onRemove) {
-  if (!items.length) return nothing;
-  const rows = items.map((item) => ({
-    title: item.title,
-    description: [formatDay(item.day), item.callerName].filter(Boolean).join(", "),
-    trailing: button(t("calls.remove"), () => onRemove(item), { variant: "tertiary", ariaContext: item.title }),
-  }));
-  return html`<section><h3>${t("calls.so_far")}</h3>${itemList(rows)}</section>`;
-}
 
 /** @param {Person} person */
 const renderWarnings = (person) => html`
@@ -205,7 +122,7 @@ export async function openPerson(person, { subject: officerId, scopes }) {
   const { member, prospect } = person;
   const canRecordCall = !member?.left && !prospect?.declined;
   const renderInvitationButtons = createInvitationsView(person, scopes);
-  const callForm = new CallForm(person, officerId);
+  const callForm = canRecordCall ? createCallForm(person, officerId) : null;
   /** @type {string | undefined} */
   let mentorName;
   if (member?.mentorship) {
@@ -215,21 +132,13 @@ export async function openPerson(person, { subject: officerId, scopes }) {
     });
   }
   await openDialog(contactName(person), (close) => {
-    /** @param {HistoryItem} item */
-    const closeAndRemove = (item) => close().then(() => removeHistoryItem(person, item));
     const closeAndDiscard = () => close().then(() => discardAsSpam([person]));
     const history = listHistory(person, officerId, mentorName);
     return html`
-      ${renderWarnings(person)} ${renderDetails(person)} ${renderInvitationButtons()} ${renderHistory(history, closeAndRemove)}
-      ${canRecordCall ? callForm.form.render(close) : nothing}
+      ${renderWarnings(person)} ${renderDetails(person)} ${renderInvitationButtons()} ${renderHistory(history, close)}
+      ${callForm?.render(close)}
       ${renderSpamButton(person, closeAndDiscard)}`;
   });
-  // The form saves the call, the task, the mentor and so on in a request each. If a later one failed, and the officer
-  // closed the dialog without trying again, they must learn that the earlier ones were saved.
-  if (callForm.isHalfSaved) {
-    const successMessage = t("calls.saved_partly", { name: contactName(person) });
-    await showResult({ successMessage, rowId: person.id, undo: callForm.undo });
-  }
 }
 
 /**
@@ -245,9 +154,7 @@ export async function discardAsSpam(prospects) {
     confirmLabel: t("calls.spam_one"),
   };
   await confirmAndMutate(question, async () => {
-    for (const { id } of prospects) {
-      await post("/membership/prospects/{prospect_id}/discard", { path: { prospect_id: id }, body: {} });
-    }
+    await post("/membership/prospects/discard", { body: { prospect_ids: prospects.map(({ id }) => id) } });
     // If a single row has changed, a long list need not return to its first page.
     const rowId = count === 1 ? prospects[0]?.id : undefined;
     return { successMessage: t("calls.spam_done", { count }), rowId };

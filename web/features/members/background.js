@@ -1,5 +1,6 @@
 /** Date of birth, gender and union, which both members and registrars can set. They feed only the statistics. */
 
+import { limits } from "../../api/limits/membership.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
@@ -27,7 +28,7 @@ export function renderBackgroundFields(fields, { birth_date: born, gender, union
   const genders = GENDERS.map((value) => ({ value, label: t(`background.gender.${value}`) }));
   const choices = [{ value: "", label: t("background.not_stated") }, ...genders];
   const renderUnionFields = () => html`
-    ${fields.input("union", t("background.union"), { isOptional: true, maxLength: 200, value: union?.organisation })}
+    ${fields.input("union", t("background.union"), { ...limits.UnionRequest.organisation, isOptional: true, value: union?.organisation })}
     ${fields.checkbox("union_official", t("background.official"), { value: union?.official })}
     ${fields.checkbox("union_consent", consent, { value: Boolean(union), hint: t("background.consent_hint") })}`;
   return html`

@@ -16,7 +16,7 @@ import { Table } from "../../ui/table.js";
 /** @typedef {Membership["AuditResponse"]} Entry */
 
 /** The operations whose name would only repeat their effect. */
-const SELF_EVIDENT = ["leave", "transfer_member", "set_fee", "set_fee_exemption", "reinstate"];
+const SELF_EVIDENT = ["leave", "end_memberships", "transfer_member", "set_fee", "set_fee_exemption", "reinstate"];
 
 /** @param {Entry} entry */
 export function renderChangeCell({ operation, effect, member_name, unit, unit_name }) {

@@ -3,7 +3,7 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Selection } from "../mail/selection.js" */
 import { getAll } from "../../api/client.js";
-import { hasErrorCode, newId } from "../../api/requests.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
@@ -94,7 +94,6 @@ function invite(kind, invited, unitOrCode) {
   const occasions = createStaticResource(() =>
     kind === "activity" ? fetchActivities(unit) : fetchCourseSessions(unit),
   );
-  const messageId = newId();
   const message = new MessageFields(unit);
   let isSent = false;
   const form = new Form({
@@ -104,7 +103,7 @@ function invite(kind, invited, unitOrCode) {
       ${message.render(fields)}
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
-      await message.invite({ id: messageId, unit, kind, about_id: values.text("about_id"), ...selection });
+      await message.invite({ id: values.id, unit, kind, about_id: values.text("about_id"), ...selection });
       isSent = true;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
       return { successMessage: message.describeSending(t("invite.done")), rowId };

@@ -1,12 +1,12 @@
-/** A person's rights: to get everything that is stored about them, and to be erased. */
+/** A person's right to get everything that is stored about them. */
 
-import { get, post, saveFile } from "../../api/client.js";
+import { get, saveFile } from "../../api/client.js";
 import { ServiceUnavailableError } from "../../api/requests.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
-import { confirm, openDialog } from "../../ui/dialog.js";
-import { describeError, describeFailedChange } from "../../ui/errors.js";
+import { openDialog } from "../../ui/dialog.js";
+import { describeError } from "../../ui/errors.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { showErrorToast, showResult } from "../../ui/mutation.js";
@@ -53,27 +53,4 @@ export function exportPerson({ kind, id }) {
       ? get("/membership/members/{member_id}/export", { path: { member_id: id }, purpose })
       : get("/membership/prospects/{prospect_id}/export", { path: { prospect_id: id }, purpose }),
   );
-}
-
-/**
- * Warns, and erases a former member or a prospect. Returns null if nothing was done, and `day` if the erasure waits.
- * It reports a failure. After a success, the caller leaves the page and says what was done.
- * @param {Person & {name: string}} person
- * @returns {Promise<{day: string | null} | null>}
- */
-export async function erasePerson({ kind, id, name }) {
-  const title = t("rights.erase_title", { name });
-  if (!(await confirm({ title, message: t(`rights.erase_about.${kind}`), confirmLabel: t("rights.erase") })))
-    return null;
-  try {
-    if (kind === "member") {
-      const member = await post("/membership/members/{member_id}/erase", { path: { member_id: id }, body: {} });
-      return { day: member.erases_on };
-    }
-    await post("/membership/prospects/{prospect_id}/erase", { path: { prospect_id: id }, body: {} });
-    return { day: null };
-  } catch (error) {
-    showErrorToast(describeFailedChange(error));
-    return null;
-  }
 }

@@ -5,7 +5,7 @@ import { getAll } from "../../api/client.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
 import { withLabels } from "../../texts/names.js";
-import { html, keyed, nothing } from "../../ui/html.js";
+import { html, nothing } from "../../ui/html.js";
 import { tag } from "../../ui/layout.js";
 import { createResource } from "../../ui/resource.js";
 
@@ -43,8 +43,7 @@ export class Vocabulary {
     const choices = this.#choices(name, own);
     const boxes = fields.choices(name, t(`person.${name}`), choices, { values: own, isOptional: true });
     const folded = html`<details class="words"><summary>${t(`person.choose_${name}`)}</summary>${boxes}</details>`;
-    // Other boxes replace these when the vocabulary arrives, and must not inherit their ticks.
-    return choices.length ? keyed(choices.length, folded) : nothing;
+    return choices.length ? folded : nothing;
   };
 }
 

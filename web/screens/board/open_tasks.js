@@ -15,7 +15,7 @@
 import { get, getAll, patch, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { getUnit } from "../../api/session.js";
-import { InterestsField } from "../../features/calls/interests.js";
+import { interestsField } from "../../features/calls/interests.js";
 import { displayName, ROLE_PURPOSES } from "../../features/roles/cells.js";
 import { diffValues, openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
@@ -42,7 +42,6 @@ const postWithdrawal = (task_id) => post("/membership/tasks/{task_id}/withdraw",
  * @param {(details: TaskDetails) => Promise<MutationResult | void>} save
  */
 function openTaskForm(heading, initial, save) {
-  const interests = new InterestsField(initial.interests);
   // The server refuses a title or a description that contains a phone number or an e-mail address.
   const errorMessage = t("tasks.no_contact");
   const titleOptions = { value: initial.title, maxLength: 80, hint: t("calls.task_hint"), errorMessage };
@@ -58,12 +57,12 @@ function openTaskForm(heading, initial, save) {
     fields: (fields) => html`
       ${fields.input("title", t("tasks.what"), titleOptions)}
       ${fields.textarea("description", t("tasks.description"), descriptionOptions)}
-      ${interests.render(fields, { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") })}`,
+      ${interestsField(fields, initial.interests, { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") })}`,
     save: (values) =>
       save({
         title: values.text("title"),
         description: values.text("description"),
-        interests: interests.chosen,
+        interests: values.all("interests"),
       }),
   });
 }

@@ -1,9 +1,10 @@
 /** Finds members and prospects, also those who are on no list. Each hit is logged, so it searches only when asked. */
 
+import { lookUp } from "../../api/client.js";
 /** @import { Unit } from "../../types.js" */
 /** @import { Table } from "../../ui/table.js" */
 /** @import { Person } from "../../features/calls/cells.js" */
-import { lookUp } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { CALL_PURPOSES } from "../../features/calls/cells.js";
 import { html, nothing } from "../../ui/html.js";
@@ -53,7 +54,7 @@ export class Search {
       this.#find("");
     };
     return html`<form class="toolbar" role="search" @submit=${submit}>
-      <input class="ds-input" type="search" name="text" autocomplete="off" maxlength="100" @input=${onInput}
+      <input class="ds-input" type="search" name="text" autocomplete="off" maxlength=${limits.PersonSearchRequest.name.maxLength} @input=${onInput}
         aria-label=${t("calls.search_label")} placeholder=${t("calls.search_label")}>
       <button class="ds-button" data-variant="secondary">${t("calls.search")}</button>
       ${this.text ? button(t("calls.search_clear"), clear, { variant: "tertiary" }) : nothing}

@@ -1,6 +1,7 @@
 /** The requests from the public page, for discarding those that are spam. */
 
 import { get } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { CALL_PURPOSES, COLUMNS, contactName } from "../../features/calls/cells.js";
 /** @import { Unit } from "../../types.js" */
 /** @import { Person } from "../../features/calls/cells.js" */
@@ -13,12 +14,15 @@ import { currentUrlWith } from "../../ui/url.js";
 import { fetchCallCounts } from "./counts.js";
 import { t } from "./texts/index.js";
 
+/** Any further rows stay selected, for the next press. */
+const MAX_DISCARDED = limits.DiscardRequest.prospect_ids.maxItems;
+
 /**
  * @param {Table<Person>} table
  * @param {Person[]} people
  */
 function renderToolbar(table, people) {
-  const spam = people.filter(({ id }) => table.selected.has(id));
+  const spam = people.filter(({ id }) => table.selected.has(id)).slice(0, MAX_DISCARDED);
   const label = t("calls.spam_selected", { count: spam.length });
   return html`<div class="toolbar">
     ${button(t("calls.spam_select_all"), () => table.select(people))}

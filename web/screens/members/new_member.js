@@ -1,19 +1,36 @@
 /** The form that registers one member. */
 
+import { patch, post } from "../../api/client.js";
+/** @import { Values } from "../../ui/fields.js" */
 /** @import { MemberList } from "./list.js" */
-import { post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/membership.js";
 import { addDays, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
+import { storedText } from "../../texts/stored/index.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
-import { navigateWithToast } from "../../ui/mutation.js";
+import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
 import { pickHome } from "./pick_home.js";
 import { t } from "./texts/index.js";
 
 const RECENT_DAYS = 30;
 const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);
+
+/** @param {Values} values */
+const readDetails = (values) => ({
+  name: values.text("name"),
+  email: values.optional("email"),
+  phone: values.optional("phone"),
+  personal_number: values.optional("personal_number"),
+});
+
+/** @param {Values} values */
+const readMembership = (values) => ({
+  unit: values.text("unit"),
+  joined_on: values.optional("joined_on"),
+  source: SOURCES.find((source) => source === values.text("source")) ?? "recruiter",
+});
 
 /** @param {MemberList} list */
 export async function registerMember(list) {
@@ -24,7 +41,6 @@ export async function registerMember(list) {
   const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
   const recent = { type: "date", value: today(), min: addDays(today(), -RECENT_DAYS), max: today() };
   const joined = t("members.column.joined");
-  const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
     isOptional: true,
     errorMessage: t(`members.invalid.${name}`, { example: programme.phones.example }),
@@ -32,8 +48,9 @@ export async function registerMember(list) {
   await openFormDialog({
     title: t("members.new"),
     submitLabel: t("members.new_save"),
+    limits: limits.MemberRequest,
     fields: (fields) => html`
-      ${fields.input("name", t("members.column.name"), { maxLength: 200 })}
+      ${fields.input("name", t("members.column.name"))}
       ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
       ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
@@ -42,18 +59,17 @@ export async function registerMember(list) {
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,
     save: async (values) => {
-      const body = {
-        id,
-        name: values.text("name"),
-        email: values.optional("email"),
-        phone: values.optional("phone"),
-        personal_number: values.optional("personal_number"),
-        unit: values.text("unit"),
-        joined_on: values.optional("joined_on"),
-        source: SOURCES.find((source) => source === values.text("source")) ?? "recruiter",
-      };
-      await post("/membership/members", { body });
-      await navigateWithToast(buildUrl(`/members/${id}`), t("members.new_done"));
+      const { id } = values;
+      await post("/membership/members", { body: { id, ...readDetails(values), ...readMembership(values) } });
+      return { successMessage: t("members.new_done"), goTo: buildUrl(`/members/${id}`) };
+    },
+    change: async (values, first) => {
+      // Only a registrar may change the details. A membership's start is corrected on the member's page.
+      const isRegistrar = list.may("membership:write") && list.may("membership:personal");
+      if (!isRegistrar || Object.keys(values.diff(readMembership).changes).length) return withFinalNotice(first);
+      const body = values.diff(readDetails).changes;
+      const options = { path: { member_id: values.id }, body, purpose: storedText("purpose.correction") };
+      if (Object.keys(body).length) await patch("/membership/members/{member_id}", options);
     },
   });
 }

@@ -6,6 +6,7 @@
  * Its methods `setSearchText` and `setFilter` also reload the rows.
  */
 
+import { limits } from "../../api/limits/membership.js";
 import { WORD_KINDS } from "../../features/mail/selection.js";
 import { compareTexts } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
@@ -57,7 +58,7 @@ function renderSearchBox(list) {
     list.setSearchText("");
   };
   return html`<form class="toolbar" role="search" @submit=${submit}>
-    <input class="ds-input" type="search" name="text" autocomplete="off" maxlength="100" @input=${onInput}
+    <input class="ds-input" type="search" name="text" autocomplete="off" maxlength=${limits.SearchRequest.name.maxLength} @input=${onInput}
       aria-label=${label} placeholder=${label}>
     <button class="ds-button" data-variant="secondary">${t("calls.search")}</button>
     ${isSearching(list) ? button(t("calls.search_clear"), clear, { variant: "tertiary" }) : nothing}

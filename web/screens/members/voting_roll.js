@@ -45,12 +45,16 @@ function renderSheet({ day, voters, unnamed }, unit) {
 export default function votingRoll({ unit, query }) {
   /** @type {Membership["VotingRoll"] | undefined} */
   let roll;
-  const options = { type: "date", value: query.get("day") ?? today(), errorMessage: t("roll.day_invalid") };
+  const dayOptions = () => ({
+    type: "date",
+    value: roll?.day ?? query.get("day") ?? today(),
+    errorMessage: t("roll.day_invalid"),
+  });
   // Each export is reported to a chair, so opening the page must not cause one.
   const form = new Form({
     submitLabel: t("roll.make"),
     fields: (fields) => html`<p>${t("roll.about")}</p><p>${t("roll.is_export")}</p>
-      <div class="roll-day">${fields.input("day", t("roll.day"), options)}</div>`,
+      <div class="roll-day">${fields.input("day", t("roll.day"), dayOptions())}</div>`,
     formatError: ({ errors }) => (errors.unit ? t("roll.too_large") : undefined),
     save: async (values) => {
       const selection = { unit: unit.code, day: values.text("day") };

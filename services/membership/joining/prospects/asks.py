@@ -11,7 +11,7 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Conflict
+from infra.core.errors import Conflict, invalid
 from infra.database import Created, UtcDateTime
 from infra.database.change_log import ActorMixin
 from infra.database.idempotent_create import Replayable, create_one, matches_request
@@ -20,7 +20,7 @@ from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.schemas import AskRequest
+from services.membership.joining.prospects.schemas import AskRequest, ReplacingAskRequest
 from services.membership.member_details.access_log import current_actor_columns
 
 
@@ -75,6 +75,18 @@ def record_ask(
             ProspectAsked(prospect_id=prospect.id, unit=prospect.unit, asked_on=request.asked_on),
         )
     return created
+
+
+def replace_ask(
+    session: Session, prospect: Prospect, request: ReplacingAskRequest
+) -> Created[RecruitmentContact]:
+    """Record an ask to a locked prospect, and first void the ask that it replaces, if any."""
+    if request.replaces:
+        replaced = session.get(RecruitmentContact, request.replaces, with_for_update=True)
+        if replaced is None or replaced.prospect_id != prospect.id or replaced.id == request.id:
+            raise invalid("replaces", "Use the id of an earlier ask to this prospect.")
+        void_ask(session, prospect, replaced)
+    return record_ask(session, prospect, from_attributes(AskRequest, request))
 
 
 def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> None:

@@ -14,6 +14,7 @@ from services.membership.joining.prospects.models import InterestSubmission, Pro
 from services.membership.joining.prospects.schemas import ProspectPatch
 from services.membership.joining.prospects.use_cases import decrypt_personal, set_personal
 from services.membership.member_details.name_index import replace_prospect_name
+from services.membership.member_details.revisions import guard_revision_of
 from services.membership.member_details.schemas import changed_fields
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
@@ -33,12 +34,13 @@ def change_prospect(
     """
     if prospect.status == "joined":
         raise Conflict("already_joined", "The prospect has joined. Change the member instead.")
-    if changes.revision not in (None, prospect_revision(prospect)):
-        raise Conflict(
-            "stale_revision",
-            "Somebody changed the prospect after you read it, so nothing was saved. "
-            "Read the prospect again, and repeat your change.",
-        )
+    with guard_revision_of(lambda: prospect_revision(prospect), changes.revision):
+        _apply_changes(session, vault, prospect, changes)
+
+
+def _apply_changes(
+    session: Session, vault: Vault, prospect: Prospect, changes: ProspectPatch
+) -> None:
     check_words(session, changes, prospect)
     provided = changed_fields(changes)
     prospect.interests = provided.pop("interests", prospect.interests)

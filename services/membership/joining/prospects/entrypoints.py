@@ -16,6 +16,7 @@ from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.service import http, timer
+from infra.transport.api.arguments import UNLOCKED
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.prospects import (
@@ -26,7 +27,7 @@ from services.membership.joining.prospects import (
     submissions,
     use_cases,
 )
-from services.membership.joining.prospects.asks import RecruitmentContact, record_ask, void_ask
+from services.membership.joining.prospects.asks import RecruitmentContact, replace_ask, void_ask
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.joining.prospects.queries import (
     check_prospect,
@@ -166,10 +167,10 @@ class ProspectEntrypoints(EntrypointsBase):
         self,
         session: Session,
         prospect: Annotated[Prospect, check_prospect],
-        body: schemas.AskRequest,
+        body: schemas.ReplacingAskRequest,
     ) -> Created[RecruitmentContact]:
         """Record that a prospect was asked to join."""
-        return record_ask(session, prospect, body)
+        return replace_ask(session, prospect, body)
 
     @http(
         "POST",
@@ -180,10 +181,11 @@ class ProspectEntrypoints(EntrypointsBase):
         change_log_retention="short",
     )
     def void_prospect_ask(
-        self, session: Session, ask: RecruitmentContact, body: EmptyRequest
+        self, session: Session, ask: Annotated[RecruitmentContact, UNLOCKED], body: EmptyRequest
     ) -> Prospect:
         """Void a mistaken record that a prospect was asked to join, including their answer."""
         prospect = queries.get_prospect(session, ask.prospect_id, lock=True)
+        session.refresh(ask, with_for_update=True)  # An ask is locked after its prospect.
         void_ask(session, prospect, ask)
         return prospect
 

@@ -151,6 +151,13 @@ class AskRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ReplacingAskRequest(AskRequest):
+    """An ask. `replaces` is the id of an earlier ask that it corrects, which is then voided."""
+
+    replaces: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class AskResponse:
     id: UUID
     prospect_id: UUID

@@ -85,14 +85,14 @@ def withdraw_interest(session: Session, token: str) -> None:
         _delete_submissions(session, prospect, deleted=[submission], remaining=remaining)
 
 
-def discard_submissions(session: Session, prospect: Prospect) -> None:
-    """Delete all of a locked prospect's submissions, as spam. The call is idempotent."""
+def discard_submissions(session: Session, prospect: Prospect) -> bool:
+    """Delete all of a locked prospect's submissions, as spam. Returns False for a repeated call."""
     if prospect.status == WITHDRAWN:
-        return
+        return False
     submissions = submissions_of(session, [prospect.id])
     if submissions:
         _delete_submissions(session, prospect, deleted=submissions, remaining=[])
-        return
+        return True
     # Only a prospect who once had submissions is `confirmed`, so this call is then a repeat.
     is_already_discarded = prospect.confirmed and prospect.status in OPEN_STATUSES
     if not is_already_discarded:
@@ -100,6 +100,7 @@ def discard_submissions(session: Session, prospect: Prospect) -> None:
             "prospect_without_request",
             "The prospect has no request from the public page. Decline them instead.",
         )
+    return False
 
 
 def _delete_submissions(

@@ -11,7 +11,7 @@ from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
-from services.membership.member_details.revisions import Revised, check_revision, revision_of
+from services.membership.member_details.revisions import Revised, guard_revision, revision_of
 from services.membership.member_details.schemas import RevisedMemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.departure_undo import void_departure
@@ -56,8 +56,8 @@ def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> 
         )
     was_confirmed = payer.confirmed_at is not None
     if payer is member:
-        check_revision(member, fee.revision)
-        update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
+        with guard_revision(member, fee.revision):
+            update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
     else:
         _pay_through_duplicate(session, vault, member, payer, fee)
     is_confirmed_by_payment = payer.confirmed_at is not None and not was_confirmed

@@ -33,12 +33,10 @@ from infra.database.queries import rows_by_id, subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, QueryBool
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET
 from services.membership.member_details.identities import MAX_SHARING
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import ShownMemberResponse, describe_personal
 from services.membership.register.merging.stored_pairs import (
     EXPELLED,
     DifferentMembers,
@@ -76,8 +74,7 @@ class PairResponse:
     `expelled` is the id of the expelled member, if the other one is a current member.
 
     `names` has the first and the second member's name, which is empty for an erased member. It
-    requires the `X-Purpose` header. `members` has their whole records, and also requires that the
-    query names both `first` and `second`.
+    requires the `X-Purpose` header.
     """
 
     first: UUID
@@ -85,7 +82,6 @@ class PairResponse:
     reasons: list[Annotated[str, ChoiceField(*REASONS)]]
     expelled: UUID = UNSET
     names: list[str] = UNSET
-    members: list[ShownMemberResponse] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,7 +118,7 @@ def count_duplicates(session: Session, tree: Tree, query: PairsQuery) -> int:
 
 
 def describe_pairs(
-    session: Session, vault: Vault | None, query: PairsQuery, rows: Collection[Row[Any]]
+    session: Session, vault: Vault | None, rows: Collection[Row[Any]]
 ) -> list[PairResponse]:
     """Build a response for each row of `list_duplicates`.
 
@@ -130,16 +126,12 @@ def describe_pairs(
     """
     member_ids = {member_id for row in rows for member_id in (row.first, row.second)}
     members = rows_by_id(session, Member, member_ids)
-    asks_for_one_pair = query.first is not None and query.second is not None
     pairs = []
     for row in rows:
         both = members[row.first], members[row.second]
         names = UNSET
-        records = UNSET
         if vault:
             names = [vault.decrypt(member.personal).get("name", "") for member in both]
-            if asks_for_one_pair:
-                records = [_whole_record(vault, member) for member in both]
         pairs.append(
             PairResponse(
                 first=row.first,
@@ -147,19 +139,9 @@ def describe_pairs(
                 reasons=[reason for reason in REASONS if getattr(row, reason)],
                 expelled=_expelled_id(*both) or UNSET,
                 names=names,
-                members=records,
             )
         )
     return pairs
-
-
-def _whole_record(vault: Vault, member: Member) -> ShownMemberResponse:
-    return from_attributes(
-        ShownMemberResponse,
-        describe_member(member),
-        personal=describe_personal(vault, member),
-        mail_opted_out=UNSET,
-    )
 
 
 def _expelled_id(first: Member, second: Member) -> UUID | None:

@@ -14,11 +14,12 @@ from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
 from infra.service import http, timer
-from infra.validation.schema import EmptyRequest
 from services.membership.dependencies import EntrypointsBase, LockedTree
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
     PERSONAL_SCOPE,
     OptionalPurpose,
+    RequiredPurpose,
 )
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
@@ -27,6 +28,7 @@ from services.membership.register.merging import (
     duplicates,
     merge_undo,
     merges,
+    previews,
     stored_pairs,
 )
 from services.membership.register.merging.duplicates import PairsQuery, PairsResponse
@@ -57,7 +59,7 @@ class MergingEntrypoints(EntrypointsBase):
             else:
                 total = len(page.items)
             vault_for_names = vault if headers.purpose else None
-            pairs = duplicates.describe_pairs(session, vault_for_names, query, page.items)
+            pairs = duplicates.describe_pairs(session, vault_for_names, page.items)
         with self.database.transaction() as session:
             # This writes the access logs, but hides an entry that would reveal the other record.
             comparison_log.log_comparison(
@@ -71,6 +73,41 @@ class MergingEntrypoints(EntrypointsBase):
                 what="list" if headers.purpose else "duplicate",
             )
         return PairsResponse(items=pairs, next=page.next, total=total)
+
+    @http("GET", "/duplicates/preview", PERSONAL_SCOPE)
+    def preview_merges(
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        query: previews.PreviewQuery,
+        headers: RequiredPurpose,
+    ) -> previews.MergePreviews:
+        """Show two records, and what would remain after merging either into the other.
+
+        Nothing is stored, except the entries in the two members' access logs.
+        """
+        ids = (query.first, query.second)
+        if query.unit is None:
+            first, second = (self.get_reachable(session, Member, member_id) for member_id in ids)
+            self.member_view(session, headers.purpose).log(set(ids), "read")
+            return previews.preview_merges(vault, first, second)
+        # The pair is Samtal's suggestion, so its log entries are hidden as those of the list are.
+        listed = PairsQuery(unit=query.unit, first=query.first, second=query.second)
+        rows = duplicates.list_duplicates(session, tree, listed).items
+        if not rows:
+            return previews.MergePreviews(members=[], merges=[])
+        comparison_log.log_comparison(
+            session,
+            who=self.caller.subject,
+            members=ids,
+            pairs=duplicates.describe_pairs(session, None, rows),
+            unit=query.unit,
+            purpose=headers.purpose,
+            what="list",
+        )
+        first, second = (session.get_one(Member, member_id) for member_id in ids)
+        return previews.preview_merges(vault, first, second)
 
     @http(
         "POST",
@@ -138,7 +175,12 @@ class MergingEntrypoints(EntrypointsBase):
         change_log_retention="short",
     )
     def void_merge(
-        self, session: Session, tree: LockedTree, vault: Vault, member_id: UUID, body: EmptyRequest
+        self,
+        session: Session,
+        tree: LockedTree,
+        vault: Vault,
+        member_id: UUID,
+        body: merge_undo.VoidMergeRequest,
     ) -> MemberResponse:
         """Undo a mistaken merge within 30 days. This needs the same permissions as a merge.
 
@@ -148,7 +190,9 @@ class MergingEntrypoints(EntrypointsBase):
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         require_access = partial(self.caller.require_access, tree)
-        member = merge_undo.void_merge(session, tree, vault, member_id, require_access).value
+        member = merge_undo.void_merge(
+            session, tree, vault, member_id, require_access, are_different=body.are_different
+        ).value
         return describe_member(member)
 
     @timer(interval=3600, eager=True)

@@ -9,10 +9,9 @@ A merge first stores a snapshot of both members, with which `merge_undo.py` can 
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound, invalid
@@ -31,6 +30,7 @@ from services.membership.member_details.member import Member, check_not_erased_o
 from services.membership.member_details.member_fields import personal_values
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import RequireUnit
+from services.membership.member_details.queries import lock_members
 from services.membership.member_details.revisions import Revised, check_revision
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -182,25 +182,26 @@ def merge_as_rejoin(
     left_on = target.left_on
     if duplicate.status != "member" or left_on is None:
         raise invalid("rejoins", "Use this only to merge a current member into a former member.")
-    values = personal_values(vault.decrypt(duplicate.personal))
-    joined_on = max(duplicate.joined_on, left_on)  # The two memberships must not overlap.
-    rejoin = RejoinRequest(unit=duplicate.unit, joined_on=joined_on, source=duplicate.source)
+    changes = newer_contact_details(vault, duplicate)
     with without_notice(target):  # The merge sends a mail of its own.
-        rejoin_member(session, tree, target, rejoin)
+        rejoin_member(session, tree, target, rejoin_as(duplicate, left_on))
         copy_transfers(session, duplicate, target)
     merge_members(session, vault, duplicate.id, target.id, require_access, rejoined_after=left_on)
-    # A merge only fills gaps, but here the duplicate's contact details are the newer ones.
-    changes = filled_in_fields(values, "email", "phone", "language")
     if changes:
         update_member(session, target, MemberPatch(**changes), vault)
     return duplicate
 
 
-def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
-    """Lock and reload members. Locking in id order keeps two merges from deadlocking."""
-    query = select(Member).where(Member.id.in_(ids)).order_by(Member.id).with_for_update()
-    members = session.scalars(query.execution_options(populate_existing=True))
-    return {member.id: member for member in members}
+def rejoin_as(duplicate: Member, left_on: date) -> RejoinRequest:
+    """Return the membership that a target who left on `left_on` gets in `merge_as_rejoin`."""
+    joined_on = max(duplicate.joined_on, left_on)  # The two memberships must not overlap.
+    return RejoinRequest(unit=duplicate.unit, joined_on=joined_on, source=duplicate.source)
+
+
+def newer_contact_details(vault: Vault, duplicate: Member) -> dict[str, Any]:
+    """Return the details that replace the target's in `merge_as_rejoin`, which are older."""
+    values = personal_values(vault.decrypt(duplicate.personal))
+    return filled_in_fields(values, "email", "phone", "language")
 
 
 def _check_mergeable(

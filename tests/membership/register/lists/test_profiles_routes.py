@@ -52,7 +52,7 @@ def test_older_routes_show_no_more_than_the_profile(
     leaver = membership.post_member(left_on="2025-01-02", reason="exclusion")
     called, _ = (membership.post_member(paid_until="2025-12-31") for _ in range(2))
     call = {"called_on": "2026-01-02", "answer": "wants_to_leave"}
-    assert membership.post(f"/members/{called['id']}/calls", call)[0] == 201
+    assert membership.post(f"/members/{called['id']}/call-notes", {"call": call})[0] == 200
     token = token_of(role, "1280", scopes_of([role]))
 
     for path, secret in (

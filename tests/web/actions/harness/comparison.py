@@ -57,6 +57,8 @@ class Comparison:
             if not _is_left_out(table, left_out):
                 for sign, rows in ((-1, lost), (1, gained)):
                     for row in rows:
+                        if _is_row_left_out(table, row, left_out):
+                            continue
                         plain = self._plain(row, table, left_out)
                         yield f"{table} {json.dumps(plain, ensure_ascii=False)}", sign
 
@@ -112,6 +114,10 @@ class Comparison:
 @cache
 def _is_left_out(name: str, patterns: tuple[str, ...]) -> bool:
     return any(fnmatchcase(name, pattern) for pattern in patterns)
+
+
+def _is_row_left_out(table: str, row: Mapping[str, Any], patterns: tuple[str, ...]) -> bool:
+    return any(f"{table} where {column}" in patterns for column in row if row[column])
 
 
 def _describe(expected: list[tuple[str, int]], found: list[tuple[str, int]]) -> str:

@@ -1,7 +1,8 @@
 """What the comparison leaves out, and why.
 
 A name is "service.table" or "service.table.column", and `*` stands for any text. A key of a JSON
-value, encrypted or not, counts as a column.
+value, encrypted or not, counts as a column. "service.table where column" names the rows in which
+that column is set.
 """
 
 ALWAYS = {

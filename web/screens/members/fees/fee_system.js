@@ -56,46 +56,21 @@ export function renderDownloadChangesButton(unit, count, mayExportContactDetails
 }
 
 /**
- * Voids the departures, so that the memberships continue as if they had never ended.
- *
- * @param {string[]} memberIds
- * @param {string} leftOn The day of the departures.
- */
-async function undoDepartures(memberIds, leftOn) {
-  for (const memberId of memberIds) {
-    await post("/membership/members/{member_id}/leave/void", {
-      path: { member_id: memberId },
-      body: { left_on: leftOn },
-    });
-  }
-}
-
-/**
- * Ends the memberships one by one, and returns the toast's message and undo. If the server refuses one, for example
- * because that member holds a role, the others are still ended. Throws the first refusal only if none was ended.
+ * Ends the memberships, and returns the toast's message and undo. If the server refuses one, for example because that
+ * member holds a role, it still ends the others.
  *
  * @param {Member[]} members
- * @param {Membership["DepartureRequest"]} departure
+ * @param {Membership["DeparturesRequest"]["reason"]} reason
  */
-async function endMemberships(members, departure) {
-  /** @type {string[]} */
-  const endedIds = [];
-  const refusals = [];
-  for (const { id, name } of members) {
-    try {
-      await post("/membership/members/{member_id}/leave", { path: { member_id: id }, body: departure });
-      endedIds.push(id);
-    } catch (error) {
-      refusals.push({ name, error });
-    }
-  }
-  const [firstRefusal] = refusals;
-  if (firstRefusal && !endedIds.length) throw firstRefusal.error;
-
-  const sentences = [t("fees.end.done", { count: endedIds.length })];
-  const refusedNames = refusals.map(({ name }) => name).join(", ");
-  if (refusedNames) sentences.push(t("fees.end.refused", { names: refusedNames }));
-  return { successMessage: sentences.join(" "), undo: () => undoDepartures(endedIds, departure.left_on) };
+async function endMemberships(members, reason) {
+  const left_on = today();
+  const body = { member_ids: members.map(({ id }) => id), left_on, reason };
+  const { ended_ids } = await post("/membership/departures", { body });
+  const sentences = [t("fees.end.done", { count: ended_ids.length })];
+  const refusedNames = members.flatMap(({ id, name }) => (ended_ids.includes(id) ? [] : name));
+  if (refusedNames.length) sentences.push(t("fees.end.refused", { names: refusedNames.join(", ") }));
+  const undo = () => post("/membership/departures/void", { body: { member_ids: ended_ids, left_on } });
+  return { successMessage: sentences.join(" "), undo };
 }
 
 /**
@@ -114,7 +89,7 @@ export function openEndMembershipsForm(members, clearCheckboxes) {
       ${fields.choices("reason", t("person.reason"), choices, { value: "unpaid" })}`,
     save: async (values) => {
       const reason = DEPARTURE_REASONS.find((knownReason) => knownReason === values.text("reason")) ?? "unpaid";
-      const result = await endMemberships(members, { left_on: today(), reason });
+      const result = await endMemberships(members, reason);
       clearCheckboxes();
       return result;
     },

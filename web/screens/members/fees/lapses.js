@@ -16,7 +16,6 @@
 /** @import { Resource } from "../../../ui/resource.js" */
 /** @import { Unit } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
 import { poll } from "../../../features/goals/live_scoreboard.js";
 import { previewReminder } from "../../../features/mail/fee_reminder.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
@@ -120,7 +119,6 @@ function renderConsequences(preview) {
  * @param {() => Preview} latestPreview
  */
 function openEndingForm(unit, latestPreview) {
-  const endingId = newId();
   const renderReminders = createRemindersView(unit);
   const renderOfficers = createSkippedView(unit, "lapsed_officers", latestPreview().officers);
   const renderUnknown = createSkippedView(unit, "unknown", latestPreview().unknown);
@@ -129,10 +127,10 @@ function openEndingForm(unit, latestPreview) {
     submitLabel: t("lapses.submit"),
     fields: () =>
       html`${renderConsequences(latestPreview())}${renderReminders()}${renderOfficers()}${renderUnknown()}<p class="soft">${t("lapses.can_undo")}</p>`,
-    save: async () => {
+    save: async (values) => {
       // A refetch can bring the count down to 0 while the dialog is open, but the server requires at least 1.
       const count = Math.max(latestPreview().to_end, 1);
-      await post("/membership/lapses/endings", { body: { id: endingId, unit: unit.code, count } });
+      await post("/membership/lapses/endings", { body: { id: values.id, unit: unit.code, count } });
     },
   });
 }

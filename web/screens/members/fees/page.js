@@ -1,8 +1,9 @@
 /** `/fees`: who has paid, and who has not. It shows one of `LISTS` at a time, and an officer records payments in its rows. */
 
+import { get } from "../../../api/client.js";
 /** @import { Screen } from "../../../types.js" */
 /** @import { Column } from "../../../ui/table.js" */
-import { get } from "../../../api/client.js";
+import { limits } from "../../../api/limits/membership.js";
 import { hasScope } from "../../../api/session.js";
 import { openReminder } from "../../../features/mail/fee_reminder.js";
 import { renderDayCell, withUnit } from "../../../features/roles/cells.js";
@@ -93,6 +94,8 @@ function columnsOf(name, unit, linksToMembers) {
  */
 function renderMissingBar(checked, selected) {
   const count = checked.length;
+  const { maxItems } = limits.DeparturesRequest.member_ids;
+  if (count > maxItems) return html`<p role="alert">${t("members.too_many_chosen", { count: maxItems })}</p>`;
   const content =
     selected && count
       ? html`<b role="status">${t("members.chosen", { count })}</b>

@@ -8,7 +8,8 @@ import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { pickByName } from "../../../ui/pickers.js";
-import { rerender } from "../../../ui/render.js";
+import { withFinalNotice } from "../../../ui/submission.js";
+import { Shown } from "../person/changes.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
@@ -23,20 +24,28 @@ const NOVEMBER_AND_DECEMBER_DAYS = 61;
  */
 let chosenPaidUntil = `${addDays(today(), NOVEMBER_AND_DECEMBER_DAYS).slice(0, 4)}-12-31`;
 
+/** @type {(unit: string, member_id: string) => Promise<Fee | undefined>} */
+const fetchFee = async (unit, member_id) =>
+  (await get("/membership/fees", { query: { unit, member_id }, purpose: FEES_PURPOSE })).items[0];
+
+/** @param {Fee} member */
+const shownFee = (member) => new Shown(member, () => fetchFee(member.unit, member.id));
+
 /**
  * A payment does not reinstate a membership that was ended as unpaid, so the toast then has a button for that.
- * @param {Fee} member
+ * @param {Shown<Fee>} shown
  * @param {string | null} day The last day that is paid for, or null to remove the payment.
  */
-async function savePayment(member, day) {
-  const { id, name, paid_until: before, revision } = member;
+async function savePayment(shown, day) {
+  const member = shown.person;
+  const { id, name, paid_until: before } = member;
   /**
    * The server moves `paid_until` backwards, as a correction or an undo does, only if it gets the `revision`.
    * @param {Membership["FeeRequest"]} body
    */
   const set = (body) =>
     put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose: FEES_PURPOSE });
-  const saved = await set({ paid_until: day, revision });
+  const saved = await shown.send((revision) => set({ paid_until: day, revision }));
   const successMessage = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
   const undo = () => set({ paid_until: before, revision: saved.revision });
   if (!saved.awaits_reinstatement) return { successMessage, undo, rowId: id };
@@ -70,35 +79,38 @@ export async function reinstate({ id, name }) {
  * @param {string | null} suggestedDay
  */
 export function openFeeForm(member, suggestedDay) {
-  const { name, paid_until: before } = member;
-  const min = earliestDay(member.joined_on);
+  const shown = shownFee(member);
   const field = {
     type: "date",
     value: suggestedDay,
-    min,
+    min: earliestDay(member.joined_on),
     // Emptying the field removes the payment. A field that opens empty must not do that.
-    isOptional: Boolean(before && suggestedDay),
+    isOptional: Boolean(member.paid_until && suggestedDay),
     errorMessage: t("person.paid_invalid"),
   };
   const wasExempt = member.is_fee_exempt;
-  let isExempt = wasExempt;
-  /** @param {boolean} isChecked */
-  function onChange(isChecked) {
-    isExempt = isChecked;
-    rerender();
-  }
   const canExempt = member.status !== "left";
-  // The form saves either a payment or an exemption, so that granting or ending an exemption never records the suggested day.
-  const isAboutExemption = () => canExempt && (wasExempt || isExempt);
+  /**
+   * The form saves either a payment or an exemption, so that granting or ending an exemption never records the suggested day.
+   * @param {import("../../../ui/fields.js").Values} values
+   */
+  const isAboutExemption = (values) => canExempt && (wasExempt || values.isChecked("is_fee_exempt"));
   const warning = member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`;
   return openFormDialog({
-    title: name,
+    title: member.name,
     fields: (f) => html`
-      <p>${before ? t("fees.now", { day: formatDay(before) }) : t("fees.now_unknown")}</p>
-      ${isAboutExemption() ? nothing : html`${f.input("paid_until", t("person.paid_until"), field)}${warning}`}
-      ${canExempt ? f.checkbox("is_fee_exempt", t("fees.exempt"), { value: wasExempt, onChange }) : nothing}`,
-    save: (values) =>
-      isAboutExemption() ? saveExemption(member, isExempt) : savePayment(member, values.text("paid_until") || null),
+      <p>${shown.person.paid_until ? t("fees.now", { day: formatDay(shown.person.paid_until) }) : t("fees.now_unknown")}</p>
+      ${isAboutExemption(f.values) ? nothing : html`${f.input("paid_until", t("person.paid_until"), field)}${warning}`}
+      ${canExempt ? f.checkbox("is_fee_exempt", t("fees.exempt"), { value: wasExempt }) : nothing}`,
+    change: async (values, first) => {
+      const kind = isAboutExemption(values) ? "exemption" : "payment";
+      if (first && first.stored !== kind) return withFinalNotice(first);
+      const result =
+        kind === "exemption"
+          ? await saveExemption(member, values.isChecked("is_fee_exempt"))
+          : await savePayment(shown, values.optional("paid_until"));
+      return { ...result, stored: kind };
+    },
   });
 }
 
@@ -109,7 +121,8 @@ export function openFeeForm(member, suggestedDay) {
  */
 export function recordPayment(member) {
   const needsForm = !member.is_confirmed || chosenPaidUntil < today();
-  return needsForm ? openFeeForm(member, chosenPaidUntil) : runMutation(() => savePayment(member, chosenPaidUntil));
+  if (needsForm) return openFeeForm(member, chosenPaidUntil);
+  return runMutation(() => savePayment(shownFee(member), chosenPaidUntil));
 }
 
 /** @param {string} unit */
@@ -117,8 +130,7 @@ export async function findAndOpenFee(unit) {
   const hit = await pickByName(t("fees.find"), { unit, purpose: FEES_PURPOSE });
   if (!hit) return;
   await runMutation(async () => {
-    const [member] = (await get("/membership/fees", { query: { unit, member_id: hit.id }, purpose: FEES_PURPOSE }))
-      .items;
+    const member = await fetchFee(unit, hit.id);
     if (!member) return { successMessage: t("fees.not_listed") };
     const laterDay = chosenPaidUntil > (member.paid_until ?? "") ? chosenPaidUntil : member.paid_until;
     openFeeForm(member, laterDay);

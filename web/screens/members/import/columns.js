@@ -1,8 +1,9 @@
 /** The second step: confirm the sheet, and what each column holds. */
 
+import { get, post } from "../../../api/client.js";
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Import, ShowImport } from "./imports.js" */
-import { get, post } from "../../../api/client.js";
+import { limits } from "../../../api/limits/membership.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
@@ -17,7 +18,6 @@ import { renderTranslated } from "./sentences.js";
 /** @typedef {Membership["ImportTableResponse"]} FileTable */
 
 const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp850"]);
-const MAX_HEADER_ROW = 1000;
 
 /**
  * What the uploader last chose on this page. The server detects whatever a request leaves out, so the next form starts with it.
@@ -38,10 +38,11 @@ export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
   const names = sheets.map((name) => ({ value: name, label: name }));
   const encodings = ENCODINGS.map((value) => ({ value, label: t(`import.encoding.${value}`) }));
   const detect = { value: "", label: t("import.detect") };
-  const header = { type: "number", min: 1, max: MAX_HEADER_ROW, isOptional: true, hint: t("import.header_hint") };
+  const header = { type: "number", isOptional: true, hint: t("import.header_hint") };
   const { header_row, encoding } = lastLayout;
   return {
     submitLabel: t("import.read_again"),
+    limits: limits.LayoutRequest,
     /** @param {Fields} fields */
     fields: (fields) => html`
       ${
@@ -54,8 +55,9 @@ export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
       }
       ${fields.input("header_row", t("import.header_row"), { ...header, value: header_row })}`,
     /** @param {Values} values */
-    save: async (values) => {
+    change: async (values) => {
       const body = {
+        id: values.id,
         // A sheet's name can end with a space, so compare with the untrimmed value.
         sheet: sheets.find((name) => name === values.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
@@ -100,8 +102,8 @@ export function createColumnsStep(upload, showImport) {
       submitLabel: t("import.preview"),
       secondary: renderCancelButton(upload),
       fields: (fields) => renderColumnFields(fields, table.columns, known),
-      save: async (values) => {
-        const body = { fields: chosenFields(table, values), answers: table.answers };
+      change: async (values) => {
+        const body = { id: values.id, fields: chosenFields(table, values), answers: table.answers };
         showImport(await post("/membership/imports/{import_id}/preview", { ...importPathOption(upload), body }));
       },
     });

@@ -6,6 +6,7 @@
 /** @import { IconName } from "../../../types.js" */
 /** @import { Import, ShowImport } from "./imports.js" */
 import { get, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
 import { formatNumber } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
 import { openDialog } from "../../../ui/dialog.js";
@@ -15,7 +16,6 @@ import { button, card, itemList } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
-import { fetchTable } from "./columns.js";
 import { importPathOption } from "./imports.js";
 import { createRowsResource, createRowsTable, rowLabel } from "./rows.js";
 
@@ -101,8 +101,7 @@ function renderAnswerMenu(upload, { key, title, choices, answer, is_open: isOpen
   /** @param {Event & {target: HTMLSelectElement}} event */
   const change = ({ target: { value } }) =>
     runMutation(async () => {
-      const table = await fetchTable(upload);
-      const body = { fields: table.columns.map((column) => column.field), answers: { ...table.answers, [key]: value } };
+      const body = { id: newId(), answers: { [key]: value } };
       showImport(await post("/membership/imports/{import_id}/preview", { ...importPathOption(upload), body }));
     });
   return html`<select class="ds-input" aria-label=${title} autocomplete="off" ?disabled=${!upload.is_mine} @change=${change}>

@@ -1,11 +1,10 @@
 /** The first step: choose a file, or go on with an earlier import. */
 
+import { download, getAll, getBlob, post } from "../../../api/client.js";
 /** @import { Unit } from "../../../types.js" */
 /** @import { Import } from "./imports.js" */
-import { download, getAll, getBlob, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/membership.js";
 import { IS_DEMO } from "../../../api/session.js";
-import { forgetUnsaved } from "../../../api/unsaved.js";
 import { formatInstant, formatNumber } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { Form } from "../../../ui/form.js";
@@ -56,27 +55,24 @@ function checkSize({ size }) {
 }
 
 /**
- * Uploads the file in parts, and opens its import. It never resolves, because the browser is then leaving this page.
+ * Uploads the file in parts, and leads to its import.
  * @param {File} file
- * @param {Pick<Membership["ImportRequest"], "unit" | "is_fees_only">} target
+ * @param {Pick<Membership["ImportRequest"], "id" | "unit" | "is_fees_only">} target
  * @param {(progress: number) => void} onProgress
- * @returns {Promise<never>}
  */
-async function uploadAndOpen(file, target, onProgress) {
+async function uploadFile(file, target, onProgress) {
   checkSize(file);
-  const body = { id: newId(), ...target, name: file.name.slice(-200), size: file.size };
+  const body = { ...target, name: file.name.slice(-limits.ImportRequest.name.maxLength), size: file.size };
   const upload = await post("/membership/imports", { body });
   for (let offset = 0; offset < file.size; offset += upload.part_bytes) {
     onProgress(offset / file.size);
     const content = await readBase64(file.slice(offset, offset + upload.part_bytes));
     await post("/membership/imports/{import_id}/parts", { ...importPathOption(upload), body: { offset, content } });
   }
-  forgetUnsaved();
-  location.assign(buildUrl("/members/import", { id: upload.id }));
-  return new Promise(() => {});
+  return { successMessage: "", goTo: buildUrl("/members/import", { id: upload.id }) };
 }
 
-/** @param {Parameters<typeof uploadAndOpen>[1]} target */
+/** @param {Pick<Membership["ImportRequest"], "unit" | "is_fees_only">} target */
 function uploadForm(target) {
   /**
    * How much of the file is sent, from 0 to 1, or null while no upload is running.
@@ -101,7 +97,9 @@ function uploadForm(target) {
       ${progress === null ? nothing : renderProgressBar(t("import.upload"), progress)}`,
     save: async (values) => {
       const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : values.get("file");
-      if (file instanceof File) await uploadAndOpen(file, target, showProgress).finally(() => showProgress(null));
+      // An upload that was refused midway keeps its id, so another file needs an id of its own.
+      const id = values.idFor(`${file.name} ${file.size} ${file.lastModified}`);
+      return uploadFile(file, { id, ...target }, showProgress).finally(() => showProgress(null));
     },
   });
 }

@@ -13,10 +13,11 @@
 /** @import { Action } from "./layout.js" */
 /** @import { Member } from "./membership.js" */
 import { post } from "../../../api/client.js";
-import { erasePerson, exportPerson } from "../../../features/members/rights.js";
+import { newId } from "../../../api/requests.js";
+import { exportPerson } from "../../../features/members/rights.js";
 import { formatDay } from "../../../texts/formats.js";
 import { confirm } from "../../../ui/dialog.js";
-import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
 import { openPicker, searchRegister } from "../../../ui/pickers.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
@@ -54,13 +55,13 @@ function pseudonymise(member, session) {
   return confirmAndMutate(question, async () => {
     const newRecord = await post("/membership/members/{member_id}/pseudonymise", {
       path: { member_id: member.id },
-      body: {},
+      body: { id: newId() },
     });
     // An officer of an association or club cannot open a record in the branch above it, and so returns to the list.
     const hasMovedUpToBranch = newRecord.unit !== member.unit;
     const isOutOfReach = hasMovedUpToBranch && session.unit.code === member.unit;
     const nextPage = isOutOfReach ? "/members" : `/members/${newRecord.id}`;
-    return navigateWithToast(buildUrl(nextPage), t("person.pseudonymised", { name: newRecord.code_name }));
+    return { successMessage: t("person.pseudonymised", { name: newRecord.code_name }), goTo: buildUrl(nextPage) };
   });
 }
 
@@ -124,13 +125,22 @@ async function offerToEndMembership(member) {
  *
  * @param {Person} person
  */
-async function eraseAndLeavePage(person) {
-  const erasure = await erasePerson(person);
-  if (!erasure) return; // The user cancelled, or has been shown an error.
-  // For 14 days after a departure was recorded, the server only schedules the erasure, in case the departure was false.
-  const scheduledDay = erasure.day;
-  const message = scheduledDay ? t("person.erasure_waits", { day: formatDay(scheduledDay) }) : t("person.erased");
-  await navigateWithToast(buildUrl("/members"), message);
+function eraseAndLeavePage({ kind, id, name }) {
+  const question = {
+    title: t("rights.erase_title", { name }),
+    message: t(`rights.erase_about.${kind}`),
+    confirmLabel: t("rights.erase"),
+  };
+  const erased = { successMessage: t("person.erased"), goTo: buildUrl("/members") };
+  return confirmAndMutate(question, async () => {
+    if (kind === "prospect") {
+      await post("/membership/prospects/{prospect_id}/erase", { path: { prospect_id: id }, body: {} });
+      return erased;
+    }
+    const { erases_on } = await post("/membership/members/{member_id}/erase", { path: { member_id: id }, body: {} });
+    // For 14 days after a departure was recorded, the server only schedules the erasure, in case the departure was false.
+    return erases_on ? { ...erased, successMessage: t("person.erasure_waits", { day: formatDay(erases_on) }) } : erased;
+  });
 }
 
 /**

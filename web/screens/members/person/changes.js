@@ -1,46 +1,66 @@
-/** How the forms save. Each change names the revision that the officer saw, and so does its undo. */
+/** How the forms about a person save. Each change names the revision that the officer saw, and so does its undo. */
 
-import { formatPhone } from "../../../texts/formats.js";
-import { programme } from "../../../texts/programme.js";
-/** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { Values } from "../../../ui/fields.js" */
 /** @import { MutationResult } from "../../../ui/mutation.js" */
-import { diffValues } from "../../../ui/form.js";
-import { html } from "../../../ui/html.js";
+import { get } from "../../../api/client.js";
+import { hasErrorCode } from "../../../api/requests.js";
 import { t } from "../texts/index.js";
-
-/** @typedef {{name: string | null, phone: string | null, email: string | null}} Contact */
+import { PERSON_PURPOSES } from "./layout.js";
 
 /**
- * Sends the values that differ. The undo sends back the earlier ones.
- * @template {Record<string, unknown>} T
- * @param {{revision: string}} person
- * @param {T} before
- * @param {T} after
- * @param {(body: Partial<T> & {revision: string}) => Promise<{revision: string}>} send
- * @returns {Promise<MutationResult | undefined>}
+ * The record that a form shows. It is replaced only when the server refuses its revision, so that the form never sends
+ * the revision of values that the officer has not seen.
+ * @template {{revision: string}} Person
  */
-export async function saveChanges({ revision }, before, after, send) {
-  const { changes, earlier } = diffValues(before, after);
-  if (!Object.keys(changes).length) return;
-  const saved = await send({ ...changes, revision });
-  return { successMessage: t("person.saved"), undo: () => send({ ...earlier, revision: saved.revision }) };
+export class Shown {
+  #fetchLatest;
+
+  /**
+   * @param {Person} person
+   * @param {() => Promise<Person | undefined>} fetchLatest
+   */
+  constructor(person, fetchLatest) {
+    this.person = person;
+    this.revision = person.revision;
+    this.#fetchLatest = fetchLatest;
+  }
+
+  /**
+   * Sends a request with the revision, and keeps the answer's revision for the form's next request.
+   * @template {{revision: string}} Answer
+   * @param {(revision: string) => Promise<Answer>} request
+   */
+  async send(request) {
+    try {
+      const answer = await request(this.revision);
+      this.revision = answer.revision;
+      return answer;
+    } catch (error) {
+      const latest = hasErrorCode(error, "stale_revision") && (await this.#fetchLatest().catch(() => undefined));
+      if (latest) Object.assign(this, { person: latest, revision: latest.revision });
+      throw error;
+    }
+  }
+}
+
+/** @param {Membership["MemberProfile"]} member */
+export function shownMember(member) {
+  const options = { path: { member_id: member.id }, purpose: PERSON_PURPOSES.read };
+  return new Shown(member, () => get("/membership/members/{member_id}/profile", options));
 }
 
 /**
- * The details as the form shows them.
- * @type {(contact: Contact) => Contact}
+ * Sends the values that the officer has changed. The undo sends back the earlier ones.
+ * @template {Record<string, unknown>} T
+ * @param {Shown<any>} shown
+ * @param {Values} values
+ * @param {(values: Values) => T} toBody
+ * @param {(body: Partial<T> & {revision: string}) => Promise<{revision: string}>} send
+ * @returns {Promise<MutationResult | undefined>}
  */
-export const contactAsInForm = ({ name, phone, email }) => ({ name, email, phone: phone && formatPhone(phone) });
-
-/** @type {(fields: Fields, contact: Contact, emailHint?: string) => unknown} */
-export const renderContactFields = (fields, { name, phone, email }, hint) => html`
-  ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, errorMessage: t("calls.name_invalid") })}
-  ${fields.input("phone", t("calls.phone"), { value: phone, type: "tel", isOptional: true, errorMessage: t("members.invalid.phone", { example: programme.phones.example }) })}
-  ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, hint, errorMessage: t("form.email") })}`;
-
-/** @param {Values} values */
-export const readContactFields = (values) => ({
-  name: values.text("name"),
-  phone: values.optional("phone"),
-  email: values.optional("email"),
-});
+export async function saveChanges(shown, values, toBody, send) {
+  const { changes, earlier } = values.diff(toBody);
+  if (Object.keys(changes).length) await shown.send((revision) => send({ ...changes, revision }));
+  if (!Object.keys(earlier).length) return;
+  return { successMessage: t("person.saved"), undo: () => send({ ...earlier, revision: shown.revision }) };
+}

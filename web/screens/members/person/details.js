@@ -12,12 +12,14 @@
  * `programme` is the party's configuration. It may have a single language, and its country may have no personal numbers.
  */
 
+import { patch } from "../../../api/client.js";
 /** @import { Content } from "../../../types.js" */
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Member } from "./membership.js" */
 /** @import { Vocabulary } from "../../../features/members/vocabulary.js" */
-import { patch } from "../../../api/client.js";
+import { limits } from "../../../api/limits/membership.js";
 import { backgroundFacts, readBackgroundFields, renderBackgroundFields } from "../../../features/members/background.js";
+import { readContactFields, renderContactFields } from "../../../features/members/contact_fields.js";
 import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../features/members/languages.js";
 import { formatPersonalNumber } from "../../../features/members/personal_numbers.js";
 import { addressLines, countryField } from "../../../features/members/postal_address.js";
@@ -30,7 +32,7 @@ import { card, descriptionList, tag } from "../../../ui/layout.js";
 import { rerender } from "../../../ui/render.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { contactAsInForm, readContactFields, renderContactFields, saveChanges } from "./changes.js";
+import { saveChanges, shownMember } from "./changes.js";
 import { mayChange, PERSON_PURPOSES, personName, renderContactFacts, renderTextButton } from "./layout.js";
 
 /** @typedef {Membership["PersonalResponse"]} Personal */
@@ -141,7 +143,7 @@ export function renderDetailsCard(member, vocabulary, scopes) {
 function renderRegistrarFields(fields, member, personal) {
   /**
    * @param {TextFieldName} name
-   * @param {Parameters<Fields["input"]>[2]} options
+   * @param {Parameters<Fields["input"]>[2]} [options]
    */
   const textField = (name, options) =>
     fields.input(name, t(`person.${name}`), { value: personal[name], isOptional: true, ...options });
@@ -155,9 +157,9 @@ function renderRegistrarFields(fields, member, personal) {
   return html`
     <div class="columns wide">
       <div class="stack">
-        ${renderContactFields(fields, contactAsInForm(personal), t("person.email_hint"))} ${textField("street", { maxLength: 200 })}
+        ${renderContactFields(fields, personal, t("person.email_hint"))} ${textField("street")}
         <div class="columns">
-          ${textField("postal_code", { errorMessage: t("person.postal_code_invalid") })} ${textField("city", { maxLength: 200 })}
+          ${textField("postal_code", { errorMessage: t("person.postal_code_invalid") })} ${textField("city")}
         </div>
         ${countryField(fields, personal.country)}
         ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
@@ -165,7 +167,7 @@ function renderRegistrarFields(fields, member, personal) {
       </div>
       <div class="stack">
         ${HAS_PERSONAL_NUMBERS ? textField("personal_number", { errorMessage: t("person.personal_number_invalid") }) : nothing}
-        ${textField("member_number", { maxLength: 40 })} ${renderBackgroundFields(fields, personal, unionConsentLabel)}
+        ${textField("member_number")} ${renderBackgroundFields(fields, personal, unionConsentLabel)}
       </div>
     </div>`;
 }
@@ -184,46 +186,37 @@ function readRegistrarFields(values, personal) {
 }
 
 /**
- * Returns what the form gives if the user changes nothing. Saving sends only the values that differ from these, so they
- * are as the form shows them: for example, the phone number "+46701740631" is "070-174 06 31".
- *
- * @param {Member} member
- */
-function initialValues({ personal, interests, competences, paid_until }) {
-  const contact = personal ? contactAsInForm(personal) : {};
-  const language = HAS_LANGUAGES ? knownLanguage(personal?.language) : null;
-  return /** @type {Patch} */ ({ ...personal, ...contact, interests, competences, paid_until, language });
-}
-
-/**
  * An officer who does not get `personal` can edit only the interests and competences.
  *
  * @param {Member} member
  * @param {Vocabulary} vocabulary
  */
 function openDetailsForm(member, vocabulary) {
-  const { personal, interests, competences } = member;
-  const before = initialValues(member);
+  const shown = shownMember(member);
   const purpose = PERSON_PURPOSES.change; // The member sees this in the log of who has read their details.
   /** @param {Patch} body */
   const sendPatch = (body) =>
     patch("/membership/members/{member_id}", { path: { member_id: member.id }, body, purpose });
+  /** @param {Values} values */
+  function toBody(values) {
+    const { personal, interests, competences } = shown.person;
+    return {
+      ...(personal && readRegistrarFields(values, personal)),
+      interests: checkedInStoredOrder(interests, values.all("interests")),
+      competences: checkedInStoredOrder(competences, values.all("competences")),
+    };
+  }
   return openFormDialog({
     title: t("person.change_details"),
     isWide: true,
+    limits: limits.RevisedMemberPatch,
     // "person_registered" means that another member already has these details.
     formatError: ({ code }) => (code === "person_registered" ? t("person.taken") : undefined),
-    fields: (fields) => html`${personal ? renderRegistrarFields(fields, member, personal) : nothing}
-      ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
-    save: (values) => {
-      const registrarValues = personal ? readRegistrarFields(values, personal) : {};
-      const after = {
-        ...registrarValues,
-        // The checked tags keep their stored order, so that a different order does not count as a change.
-        interests: checkedInStoredOrder(interests, values.all("interests")),
-        competences: checkedInStoredOrder(competences, values.all("competences")),
-      };
-      return saveChanges(member, before, after, sendPatch);
+    fields: (fields) => {
+      const { personal, interests, competences } = shown.person;
+      return html`${personal ? renderRegistrarFields(fields, shown.person, personal) : nothing}
+        ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`;
     },
+    change: (values) => saveChanges(shown, values, toBody, sendPatch),
   });
 }

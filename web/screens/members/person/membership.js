@@ -6,17 +6,16 @@ import { post } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
 import { earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
-import { markFormDirty, openFormDialog } from "../../../ui/form.js";
+import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { confirmAndMutate } from "../../../ui/mutation.js";
-import { rerender } from "../../../ui/render.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { pickHome } from "../pick_home.js";
 import { t } from "../texts/index.js";
 import { askForMove } from "./ask_for_move.js";
 import { heldRoleName } from "./cards.js";
-import { saveChanges } from "./changes.js";
+import { saveChanges, shownMember } from "./changes.js";
 import { personName, renderBanner } from "./layout.js";
 
 /** @typedef {Membership["MemberProfile"]} Member */
@@ -62,23 +61,23 @@ export async function openMoveForm(member, session) {
   const newUnitAndAbove = [newUnit.code, ...newUnit.ancestors];
   const isWithinReach = newUnitAndAbove.includes(session.unit.code);
   if (!isWithinReach) return askForMove(member, newUnit);
+  const shown = shownMember(member);
   // The move ends the member's roles in all other units, and it then gets no undo.
-  const endingRoles = currentRoles(member).filter(({ unit }) => !newUnitAndAbove.includes(unit));
+  const endingRoles = () => currentRoles(shown.person).filter(({ unit }) => !newUnitAndAbove.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
   return openFormDialog({
     title: t("person.move_to", { name: personName(member), unit: newUnit.name }),
     submitLabel: t("person.move"),
     fields: (fields) => html`
-      ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? earliestDay(member.joined_on))}
-      ${renderEndingRolesBanner(endingRoles)} ${endingRoles.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
+      ${dayField(fields, "on", t("person.moved_on"), today(), shown.person.moved_on ?? earliestDay(member.joined_on))}
+      ${renderEndingRolesBanner(endingRoles())} ${endingRoles().length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
     save: async (values) => {
       const on = values.text("on");
-      const { revision } = await send({ unit: newUnit.code, on, revision: member.revision });
+      await shown.send((revision) => send({ unit: newUnit.code, on, revision }));
       const successMessage = t("person.moved", { unit: newUnit.name });
-      return endingRoles.length
-        ? { successMessage }
-        : { successMessage, undo: () => send({ unit: member.unit, on, revision }) };
+      if (endingRoles().length) return { successMessage };
+      return { successMessage, undo: () => send({ unit: shown.person.unit, on, revision: shown.revision }) };
     },
   });
 }
@@ -87,26 +86,41 @@ export async function openMoveForm(member, session) {
 const voidDeparture = (member, left_on, revision) =>
   post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
 
+/** @type {(member: Member, body: Membership["CorrectionRequest"]) => Promise<Membership["MemberResponse"]>} */
+const correct = (member, body) => post("/membership/members/{member_id}/correct", { path: pathOf(member), body });
+
+/** @param {Values} values */
+const readDeparture = (values) => ({ left_on: values.text("left_on"), reason: reasonIn(values) });
+
 /** @param {Member} member */
-export const openDepartureForm = (member) =>
-  openFormDialog({
+export function openDepartureForm(member) {
+  const shown = shownMember(member);
+  const dayOptions = {
+    type: "date",
+    value: today(),
+    min: earliestDay(member.joined_on),
+    max: today(),
+    hint: t("person.left_on_hint"),
+  };
+  return openFormDialog({
     title: t("person.end_of", { name: personName(member) }),
     submitLabel: t("person.end"),
-    fields: (fields) => html`${reasonField(fields)}
-      ${fields.input("left_on", t("person.left_on"), {
-        type: "date",
-        value: today(),
-        min: earliestDay(member.joined_on),
-        max: today(),
-        hint: t("person.left_on_hint"),
-      })}
-      <p>${t("person.end_consequence")}</p>${renderEndingRolesBanner(currentRoles(member))}`,
+    fields: (fields) => html`${reasonField(fields)} ${fields.input("left_on", t("person.left_on"), dayOptions)}
+      <p>${t("person.end_consequence")}</p>${renderEndingRolesBanner(currentRoles(shown.person))}`,
     save: async (values) => {
-      const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
-      const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
-      return { successMessage: t("person.ended"), undo: () => voidDeparture(member, body.left_on, revision) };
+      const stored = readDeparture(values);
+      await shown.send((revision) =>
+        post("/membership/members/{member_id}/leave", { path: pathOf(member), body: { ...stored, revision } }),
+      );
+      const undo = () => voidDeparture(member, stored.left_on, shown.revision);
+      return { successMessage: t("person.ended"), undo, stored };
+    },
+    change: async (values, first) => {
+      await shown.send((revision) => correct(member, { ...readDeparture(values), revision }));
+      Object.assign(first?.stored, readDeparture(values));
     },
   });
+}
 
 /**
  * Voids a departure that was a mistake, so that the same membership continues.
@@ -128,49 +142,57 @@ export function restoreMembership(member, leftOn) {
  * @type {(member: Member, session: Session, leftOn: string) => unknown}
  */
 export function openRejoinForm(member, session, leftOn) {
-  let { unit } = member;
-  const choose = async () => {
-    const picked = await pickHome(t("person.other_home"), session);
-    if (!picked) return;
-    unit = picked.code;
-    markFormDirty();
-    rerender();
-  };
+  const shown = shownMember(member);
+  /** @param {Values} values */
+  const toBody = (values) => ({
+    unit: values.text("unit"),
+    joined_on: values.text("joined_on"),
+    source: sourceIn(values),
+  });
+  /** @param {Fields} fields */
+  function renderUnitField(fields) {
+    const unit = fields.state("unit", member.unit);
+    const choose = async () => unit.set((await pickHome(t("person.other_home"), session))?.code ?? unit.value);
+    return html`<div class="heading"><b>${unitName(unit.value)}</b>${button(t("person.other_home"), choose)}</div>`;
+  }
   return openFormDialog({
     title: t("person.rejoin_of", { name: personName(member) }),
     submitLabel: t("person.rejoin"),
     fields: (fields) => html`
-      ${member.reason === "exclusion" ? renderBanner("warning", t("person.was_excluded")) : nothing}
-      <div class="heading"><b>${unitName(unit)}</b>${button(t("person.other_home"), choose)}</div>
+      ${shown.person.reason === "exclusion" ? renderBanner("warning", t("person.was_excluded")) : nothing}
+      ${renderUnitField(fields)}
       ${dayField(fields, "joined_on", t("person.joined"), today(), leftOn)} ${sourceField(fields, "recruiter")}
       ${renderBanner("warning", t("person.rejoin_consequence"))}`,
     save: async (values) => {
-      const body = { unit, joined_on: values.text("joined_on"), source: sourceIn(values), revision: member.revision };
-      await post("/membership/members/{member_id}/rejoin", { path: pathOf(member), body });
+      await shown.send((revision) =>
+        post("/membership/members/{member_id}/rejoin", { path: pathOf(member), body: { ...toBody(values), revision } }),
+      );
       return { successMessage: t("person.rejoined") };
+    },
+    change: async (values) => {
+      await shown.send((revision) => correct(member, { ...values.diff(toBody).changes, revision }));
     },
   });
 }
 
 /** @param {Member} member */
 export function openCorrectionForm(member) {
-  const { joined_on, source, left_on, reason } = member;
-  const left = left_on && reason ? { left_on, reason } : null;
+  const shown = shownMember(member);
+  /** @param {Values} values */
+  const toBody = (values) => ({
+    joined_on: values.optional("joined_on"),
+    source: sourceIn(values),
+    ...(values.text("reason") ? readDeparture(values) : {}),
+  });
   return openFormDialog({
     title: t("person.correct"),
-    fields: (fields) => html`
-      ${fields.partialDate("joined_on", t("person.joined"), { value: joined_on })} ${sourceField(fields, source)}
-      ${left ? html`${dayField(fields, "left_on", t("person.left_on"), left.left_on)} ${reasonField(fields, reason)}` : nothing}`,
-    save: (values) => {
-      const after = {
-        joined_on: values.optional("joined_on"),
-        source: sourceIn(values),
-        ...(left && { left_on: values.text("left_on"), reason: reasonIn(values) }),
-      };
-      return saveChanges(member, { joined_on, source, ...left }, after, (body) =>
-        post("/membership/members/{member_id}/correct", { path: pathOf(member), body }),
-      );
+    fields: (fields) => {
+      const { joined_on, source, left_on, reason } = shown.person;
+      return html`
+        ${fields.partialDate("joined_on", t("person.joined"), { value: joined_on })} ${sourceField(fields, source)}
+        ${left_on && reason ? html`${dayField(fields, "left_on", t("person.left_on"), left_on)} ${reasonField(fields, reason)}` : nothing}`;
     },
+    change: (values) => saveChanges(shown, values, toBody, (body) => correct(member, body)),
   });
 }
 

@@ -12,9 +12,12 @@
  * bounces, and the prospect's "wishes", which are what they have asked for, such as to know more or to come to a meeting.
  */
 
-/** @import { Screen, Session } from "../../../types.js" */
 import { get, patch, post } from "../../../api/client.js";
+/** @import { Screen, Session } from "../../../types.js" */
+import { limits } from "../../../api/limits/membership.js";
 import { COLUMNS } from "../../../features/calls/cells.js";
+import { voidAsk } from "../../../features/calls/notes.js";
+import { readContactFields, renderContactFields } from "../../../features/members/contact_fields.js";
 import { checkedInStoredOrder, Vocabulary } from "../../../features/members/vocabulary.js";
 import { formatDay } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
@@ -28,7 +31,7 @@ import { createPersonHistoryCard } from "../history.js";
 import { t } from "../texts/index.js";
 import { exportAndEraseActions } from "./actions.js";
 import { renderBounceBanner } from "./bounce.js";
-import { contactAsInForm, readContactFields, renderContactFields, saveChanges } from "./changes.js";
+import { Shown, saveChanges } from "./changes.js";
 import { buildStep } from "./journey.js";
 import {
   headingButtons,
@@ -46,26 +49,33 @@ import {
 /** @typedef {Membership["ProspectProfile"]} Prospect */
 
 /**
+ * The server logs who reads a person's details, and why.
+ * @param {string} prospect_id
+ */
+const fetchProspect = (prospect_id) =>
+  get("/membership/prospects/{prospect_id}/profile", { path: { prospect_id }, purpose: PERSON_PURPOSES.read });
+
+/**
  * @param {Prospect} prospect
- * @param {Membership["ContactResponse"]} contact
  * @param {Vocabulary} vocabulary
  */
-function openDetailsForm(prospect, contact, vocabulary) {
-  const { interests } = prospect;
+function openDetailsForm(prospect, vocabulary) {
+  const shown = new Shown(prospect, () => fetchProspect(prospect.id));
   const path = { prospect_id: prospect.id };
-  const before = { ...contactAsInForm(contact), interests };
+  /** @param {import("../../../ui/fields.js").Values} values */
+  const toBody = (values) => ({
+    ...readContactFields(values),
+    interests: checkedInStoredOrder(shown.person.interests, values.all("interests")),
+  });
   return openFormDialog({
     title: t("person.change_details"),
-    fields: (fields) =>
-      html`${renderContactFields(fields, before)} ${vocabulary.field(fields, "interests", interests)}`,
-    save: (values) => {
-      // The checked interests keep their stored order, so that a different order does not count as a change.
-      const checkedInterests = checkedInStoredOrder(interests, values.all("interests"));
-      const after = { ...readContactFields(values), interests: checkedInterests };
-      return saveChanges(prospect, before, after, (body) =>
+    limits: limits.ProspectPatch,
+    fields: (fields) => html`${renderContactFields(fields, shown.person.to_call?.contact ?? {})}
+      ${vocabulary.field(fields, "interests", shown.person.interests)}`,
+    change: (values) =>
+      saveChanges(shown, values, toBody, (body) =>
         patch("/membership/prospects/{prospect_id}", { path, body, purpose: PERSON_PURPOSES.change }),
-      );
-    },
+      ),
   });
 }
 
@@ -80,7 +90,7 @@ function renderDetailsCard(prospect, vocabulary, mayEdit) {
   const title = t("person.details");
   let editButton = null;
   if (mayEdit && contact) {
-    editButton = renderTextButton(t("person.change"), () => openDetailsForm(prospect, contact, vocabulary), title);
+    editButton = renderTextButton(t("person.change"), () => openDetailsForm(prospect, vocabulary), title);
   }
   const wishesColumn = COLUMNS.wishes; // The wishes look the same here as in the list of people to phone.
   const facts = descriptionList([
@@ -102,7 +112,7 @@ function undoRefusal(callId) {
   const confirmLabel = t("person.reopen");
   const question = { title: confirmLabel, message: t("person.reopen_consequence"), confirmLabel, isDestructive: false };
   return confirmAndMutate(question, async () => {
-    await post("/membership/asks/{ask_id}/void", { path: { ask_id: callId }, body: {} });
+    await voidAsk(callId);
     return { successMessage: t("action.undone") };
   });
 }
@@ -163,8 +173,7 @@ function buildHeading(prospect, session) {
 /** @type {Screen} */
 export default function prospectScreen({ path: { id = "" }, session }) {
   const path = { prospect_id: id };
-  const purpose = PERSON_PURPOSES.read; // The server logs who reads a person's details, and why.
-  const profile = createResource(() => get("/membership/prospects/{prospect_id}/profile", { path, purpose }));
+  const profile = createResource(() => fetchProspect(id));
   const vocabulary = new Vocabulary();
   const renderHistory = createPersonHistoryCard({ kind: "prospect", id });
   const mayEdit = mayChange(session.scopes);

@@ -1,0 +1,221 @@
+"""The register: new members, a person's page, duplicates and union contacts."""
+
+from datetime import timedelta
+from functools import partial
+from uuid import uuid4
+
+import pytest
+
+from infra.localisation.clock import today
+from tests.membership.factories.mail import flag_address
+from tests.support.secret_mail import joining_code_sent_to
+from tests.web.conftest import sign_in
+from tests.web.controls import click, field, press
+from tests.web.steps.activities import plan_activity
+from tests.web.steps.members import (
+    add_member,
+    add_prospect,
+    choose_more_option,
+    choose_search_result,
+    create,
+)
+
+TODAY = str(today())
+YESTERDAY = str(today() - timedelta(days=1))
+PERSON = "screens/members/person/"
+EMAIL = "siv@example.se"
+
+
+@pytest.fixture
+def member(page, embedded):
+    """The path of a member's page, and of the member in the API."""
+    sign_in(page, embedded, "chair", "skane")
+    details = {"joined_on": "2020-01-01", "email": EMAIL, "interests": ["skola"]}
+    return f"/members/{add_member(embedded, '1280', 'Siv Ek', **details)}"
+
+
+@pytest.fixture
+def former_member(member, embedded):
+    create(embedded, "membership", f"{member}/leave", {"left_on": "2021-01-01", "reason": "unpaid"})
+    return member
+
+
+@pytest.fixture
+def duplicate(member, embedded):
+    return f"/members/{add_member(embedded, '1280', 'Siv Ås', email=EMAIL)}"
+
+
+@pytest.fixture
+def prospect(page, embedded):
+    sign_in(page, embedded)
+    return f"/prospects/{add_prospect(embedded, '1280', 'Pia Prov', email='pia@example.se')}"
+
+
+@pytest.mark.action("screens/members/new_member:registerMember:save")
+def test_new_member(trial, page, embedded):
+    sign_in(page, embedded, "registrar")
+
+    def fill():
+        press(page, "Ny medlem")
+        field(page, "Namn").fill("Siv Ek")
+
+    trial("/members", fill, "Lägg till medlemmen", lambda: field(page, "Namn").fill("Siv Ås"))
+
+
+@pytest.mark.required
+@pytest.mark.action(f"{PERSON}details:openDetailsForm:change")
+def test_details(trial, page, member):
+    def fill():
+        press(page, "Ändra: Uppgifter")
+        page.get_by_label("Telefon").fill("070-174 06 57")
+
+    def edit():
+        page.get_by_label("Telefon").clear()
+        page.get_by_text("Välj intressen").click()
+        page.get_by_role("checkbox", name="Bostad").check()
+
+    history = {"membership.unsent_change": "The fee system may have fetched the first version."}
+    trial(member, fill, "Spara", edit, history=history)
+
+
+@pytest.mark.action(f"{PERSON}membership:openMoveForm:save")
+def test_move(trial, page, member):
+    def fill():
+        choose_more_option(page, "Flytta")
+        choose_search_result(page, "lund", "Lund")
+
+    trial(member, fill, "Flytta", lambda: field(page, "Flyttdag").fill(YESTERDAY))
+
+
+@pytest.mark.action(f"{PERSON}membership:openDepartureForm:save")
+def test_departure(trial, page, member):
+    def fill():
+        choose_more_option(page, "Avsluta medlemskapet")
+        field(page, "Egen begäran").check()
+
+    trial(member, fill, "Avsluta medlemskapet", lambda: field(page, "Utträdesdag").fill(YESTERDAY))
+
+
+@pytest.mark.action(f"{PERSON}membership:restoreMembership:button")
+def test_restoring(trial, page, former_member):
+    trial(former_member, lambda: press(page, "Ta tillbaka avslutet"), "Ta tillbaka avslutet")
+
+
+@pytest.mark.action(f"{PERSON}membership:openRejoinForm:save")
+def test_rejoining(trial, page, former_member):
+    fill = partial(choose_more_option, page, "Registrera återinträde")
+    edit = partial(field(page, "Kom in").select_option, "activity")
+    trial(former_member, fill, "Registrera återinträde", edit)
+
+
+@pytest.mark.action(f"{PERSON}membership:openCorrectionForm:change")
+def test_correction(trial, page, member):
+    def fill():
+        choose_more_option(page, "Rätta")
+        field(page, "Kom in").select_option("activity")
+
+    trial(member, fill, "Spara", lambda: field(page, "Kom in").select_option("recruiter"))
+
+
+@pytest.mark.action(f"{PERSON}membership:confirmMember:button")
+def test_confirming(trial, page, embedded):
+    sender = {"token": uuid4().hex, "email": f"{uuid4().hex}@example.se"}
+    form = {"unit": "1280", "name": "Ida Alm", "birth_date": "1990-05-17", "consent": True}
+    create(embedded, "membership", "/joining", form | sender)
+    code = joining_code_sent_to(embedded, sender["email"])
+    create(embedded, "membership", "/joining/confirm", sender | {"code": code})
+    (joined,) = embedded.call("GET", "membership", "/members").json()["items"]
+    sign_in(page, embedded)
+    url = f"/members/{joined['id']}"
+    trial(url, lambda: press(page, "Bekräfta medlemmen"), "Bekräfta medlemmen")
+
+
+@pytest.mark.action(f"{PERSON}opt_out:recordOptOut:save")
+def test_opt_out(trial, page, member):
+    def fill():
+        choose_more_option(page, "Notera nej till kontakt")
+        field(page, "Att bli uppringd").check()
+
+    edit = page.get_by_label("Utskick, inbjudningar").check
+    trial(member, fill, "Notera nej till kontakt", edit)
+
+
+@pytest.mark.action(f"{PERSON}page:memberScreen.renderUsualPage:button")
+def test_members_bounce(trial, page, embedded, member):
+    flag_address(embedded, member.removeprefix("/members/"))
+    trial(member, lambda: press(page, "Skicka mejl igen"), "Skicka mejl igen")
+
+
+@pytest.mark.action(f"{PERSON}actions:pseudonymise:button")
+def test_pseudonymising(trial, page, member):
+    trial(member, lambda: choose_more_option(page, "Skyddade personuppgifter"), "Ta ut ur Samtal")
+
+
+@pytest.mark.action(f"{PERSON}actions:eraseAndLeavePage:button")
+@pytest.mark.parametrize("person", ["former_member", "prospect"])
+def test_erasing(trial, page, request, person):
+    url = request.getfixturevalue(person)
+    trial(url, lambda: choose_more_option(page, "Radera personen"), "Radera för alltid")
+
+
+@pytest.mark.action(f"{PERSON}prospect_page:openDetailsForm:change")
+def test_prospects_details(trial, page, prospect):
+    def fill():
+        press(page, "Ändra: Uppgifter")
+        page.get_by_label("Telefon").fill("070-174 06 57")
+
+    trial(prospect, fill, "Spara", lambda: page.get_by_label("Telefon").fill("070-174 06 58"))
+
+
+@pytest.mark.action(f"{PERSON}prospect_page:undoRefusal:button")
+def test_taking_back_a_refusal(trial, page, embedded, prospect):
+    ask = {"asked_on": TODAY, "by": "1", "answer": "declined"}
+    create(embedded, "membership", f"{prospect}/asks", ask)
+    trial(prospect, lambda: press(page, "Ta tillbaka nejet"), "Ta tillbaka nejet")
+
+
+@pytest.mark.action(f"{PERSON}prospect_page:prospectScreen.renderProspect:button")
+def test_prospects_bounce(trial, page, embedded, prospect):
+    flag_address(embedded, prospect.removeprefix("/prospects/"))
+    trial(prospect, lambda: press(page, "Skicka mejl igen"), "Skicka mejl igen")
+
+
+@pytest.mark.action("screens/members/duplicates/compare:dismiss:button")
+def test_dismissing_a_pair(trial, page, duplicate):
+    trial("/members/duplicates", None, page.get_by_role("button", name="Inte samma person"))
+
+
+@pytest.mark.action("screens/members/duplicates/compare:compareAndMerge:save")
+def test_merge(trial, page, duplicate):
+    edit = page.get_by_role("dialog").get_by_role("radio", checked=False).click
+    trial("/members/duplicates", lambda: click(page, "Jämför"), "Slå ihop", edit)
+
+
+@pytest.mark.action(f"{PERSON}actions:unmerge:button")
+def test_separating(trial, page, embedded, member, duplicate):
+    create(embedded, "membership", f"{duplicate}/merge", {"into": member.removeprefix("/members/")})
+    trial(duplicate, lambda: press(page, "Dela upp igen"), "Dela upp igen")
+
+
+@pytest.mark.action("screens/members/union_contacts:confirmAndSetConsent:button")
+def test_union_contact(trial, page, member):
+    def fill():
+        press(page, "Lägg till medlem")
+        choose_search_result(page, "siv", "Siv Ek")
+
+    trial("/doors/union", fill, "Lägg till medlem")
+
+
+@pytest.mark.action("features/members/invite:invite:save")
+def test_invitation(trial, page, embedded):
+    add_member(embedded, "1280", "Siv Ek", email=EMAIL)
+    for title in ("Kafé", "Debatt"):
+        plan_activity(embedded, "1280", title)
+    sign_in(page, embedded)
+
+    def fill():
+        page.get_by_label("Välj Siv Ek").check()
+        press(page, "Bjud in till möte")
+        page.get_by_label("Kafé").check()
+
+    trial("/members", fill, "Bjud in 1 medlem", page.get_by_label("Debatt").check)

@@ -56,6 +56,7 @@ export function describeError(error) {
 export function describeFailedChange(error, formatError) {
   if (error instanceof ServiceUnavailableError)
     return error.isRateLimited ? describeLimit(error) : t("error.not_saved");
+  if (error instanceof ValidationError) return Object.values(error.fields).join(" ");
   return (error instanceof ApiError && formatError?.(error)) || describeError(error);
 }
 

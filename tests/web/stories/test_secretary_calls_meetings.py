@@ -140,7 +140,7 @@ def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: S
     expect(page.locator("tbody td")).to_have_text(["Saknar e-postadress"])
 
     press(page, "Skicka igen")
-    save(page, "Ingen av dem går att nå", "Skicka igen")
+    save(page, "Ingen mer går att nå", "Skicka igen")
     missed.change_address()
     press(page, "Skicka igen")
     save(page, "skickas igen till 1 medlem", "Skicka igen")

@@ -67,19 +67,19 @@ export function renderOfferButtons(selection) {
 export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: fetchSessions, onDone }) {
   const sessions = createStaticResource(fetchSessions);
   // The ids are made once, so that a second attempt saves nothing twice.
-  const invitationId = newId();
   const conversations = memberIds.map((member_id) => ({ id: newId(), member_id }));
   const message = new MessageFields(unit);
 
   /**
    * @param {string} session_id
+   * @param {import("../../ui/fields.js").Values} values
    * @returns {Promise<MutationResult>}
    */
-  async function makeOffer(session_id) {
+  async function makeOffer(session_id, values) {
     if (way === "enrol") return enrolMembers(session_id, memberIds);
     if (way === "talked") return recordConversations(session_id, conversations);
-    await message.invite({ id: invitationId, unit, kind: "course", about_id: session_id, member_ids: memberIds });
-    return { successMessage: message.describeSending(t("courses.invited")) };
+    await message.invite(values, { unit, kind: "course", about_id: session_id, member_ids: memberIds });
+    return { successMessage: message.describeSending(values, t("courses.invited")) };
   }
 
   const form = new Form({
@@ -89,7 +89,7 @@ export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: 
       ${way === "invite" ? message.render(fields) : nothing}
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     async save(values) {
-      const result = await makeOffer(values.text("session_id"));
+      const result = await makeOffer(values.text("session_id"), values);
       onDone?.(way);
       return result;
     },

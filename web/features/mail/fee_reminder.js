@@ -2,7 +2,6 @@
 
 /** @import { Unit } from "../../types.js" */
 import { get, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
 import { programme } from "../../texts/programme.js";
 import { openDialog } from "../../ui/dialog.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -24,7 +23,6 @@ const describe = (preview) => html`
 /** @param {Unit} unit */
 export const openReminder = (unit) =>
   runMutation(async () => {
-    const id = newId();
     const title = t("fee_reminder.title");
     const preview = await previewReminder(unit);
     if (!preview.recipients && !preview.letters) {
@@ -36,7 +34,7 @@ export const openReminder = (unit) =>
       submitLabel: t("fee_reminder.send"),
       fields: () =>
         html`${describe(preview)}<div class="text-panel"><b>${preview.subject}</b><br>${preview.text}</div>`,
-      save: async () => {
+      save: async ({ id }) => {
         await post("/mail/fee-reminders", { body: { id, unit: unit.code } });
         return { successMessage: t(preview.letters ? "fee_reminder.done_letters" : "fee_reminder.done") };
       },

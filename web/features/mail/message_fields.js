@@ -1,7 +1,8 @@
 /** The fields that mailings and invitations share: a text with formatting, files, and a time to send. */
 
-/** @import { Fields } from "../../ui/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 import { post } from "../../api/client.js";
+import { limits } from "../../api/limits/mail.js";
 import { ApiError } from "../../api/requests.js";
 import { sessionHasScope } from "../../api/session.js";
 import { formatInstant, instantOf } from "../../texts/formats.js";
@@ -20,33 +21,73 @@ import { t } from "./texts/index.js";
  * Why a file is refused.
  * @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause
  */
-/**
- * `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone, or empty for at once.
- * @typedef {{text: string, time: string}} MessageDraft
- */
 
 const MAX_BYTES = 5_000_000;
-const MAX_FILES = 20;
+const MAX_FILES = limits.MailingRequest.files.maxItems;
 const ACCEPT = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.odp,.jpg,.jpeg,.png,.gif,.txt,.csv";
 
-/**
- * Returns null if the file cannot be read.
- * @type {(file: File) => Promise<string | null>}
- */
+/** @type {(file: File) => Promise<string>} */
 const readBase64 = (file) =>
   new Promise((resolve) => {
     const reader = new FileReader();
-    reader.onloadend = () => resolve(reader.error ? null : (String(reader.result).split(",")[1] ?? ""));
+    reader.onloadend = () => resolve(String(reader.result).split(",")[1] ?? "");
     reader.readAsDataURL(file);
   });
+
+/** @type {(values: Values) => File[]} */
+const filesIn = (values) => values.get("files") ?? [];
+
+/**
+ * Returns the instant at which to send, or null for at once.
+ * @param {Values} values
+ */
+function sendAtIn(values) {
+  const [day, time] = values.text("send_at").split("T");
+  return day ? instantOf(day, time) : null;
+}
+
+/**
+ * Numbers a name that is taken, so that the writer and the recipients can tell the files apart.
+ * A second `minutes.pdf` becomes `minutes (2).pdf`.
+ * @param {string} name
+ * @param {File[]} files
+ */
+function unusedName(name, files) {
+  const takenNames = new Set(files.map((file) => file.name));
+  let candidate = name;
+  for (let number = 2; takenNames.has(candidate); number++) {
+    candidate = name.replace(/(\.[^.]*)?$/, ` (${number})$1`);
+  }
+  return candidate;
+}
+
+/**
+ * Attaches a copy of a file, since the original can change before it is sent. Returns why it cannot, or null.
+ * @type {(fields: Fields, file: File) => Promise<Cause | null>}
+ */
+async function tryToAttach(fields, file) {
+  const totalBytes = filesIn(fields.values).reduce((sum, otherFile) => sum + otherFile.size, file.size);
+  if (totalBytes > MAX_BYTES) return "size";
+  if (filesIn(fields.values).length >= MAX_FILES) return "count";
+  const content = await file.arrayBuffer().catch(() => null);
+  if (content === null) return "unreadable";
+  const files = filesIn(fields.values);
+  fields.set("files", [...files, new File([content], unusedName(file.name, files))]);
+  return null;
+}
+
+/** @param {string} text */
+function preview(text) {
+  const formatted = createStaticResource(async () => (text ? formattedText(text) : t("mailings.preview_needs")));
+  const renderPreview = () => renderResource(formatted, (content) => html`<div class="text-panel">${content}</div>`);
+  return openDialog(t("mailings.preview"), renderPreview, { isWide: true });
+}
 
 /** @type {(name: string, cause: Cause) => string} */
 const describeRefusal = (name, cause) => t(`mailings.file.${cause}`, { name });
 
-/** Holds a message's text, files and time. A form renders the fields with `render`, and saves through `send` or `invite`. */
+/** A form renders these fields with `render`, and saves through `send` or `invite`. */
 export class MessageFields {
-  /** @type {(Mail["FileRequest"] & {size: number})[]} */
-  #files = [];
   /**
    * Why files that were just chosen are not attached.
    * @type {string[]}
@@ -55,83 +96,23 @@ export class MessageFields {
 
   /**
    * @param {string} unit The unit that writes.
-   * @param {{text?: string, time?: string | undefined, onChange?: (typed: MessageDraft) => void}} draft
+   * @param {{text?: string, time?: string | undefined, onChange?: () => void}} draft What the fields hold at first.
+   *   `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone.
    */
-  constructor(unit, { text = "", time = "", onChange } = {}) {
-    this.typed = { text, time };
-    this.onChange = onChange;
+  constructor(unit, draft = {}) {
+    this.draft = draft;
     this.renderReplyNotice = createReplyNotice(unit);
   }
 
-  /** The files as a request has them. */
-  get files() {
-    return this.#files.map(({ name, content }) => ({ name, content }));
-  }
-
-  /** The instant at which to send, or null for at once. */
-  get #sendAt() {
-    const [day, time] = this.typed.time.split("T");
-    return day ? instantOf(day, time) : null;
-  }
-
-  /** @param {Partial<MessageDraft>} changes */
-  #change(changes) {
-    Object.assign(this.typed, changes);
-    this.onChange?.(this.typed);
-  }
-
-  /** @param {HTMLInputElement} input */
-  async #attachChosenFiles(input) {
+  /** @type {(fields: Fields, input: HTMLInputElement) => Promise<void>} */
+  async #attachChosenFiles(fields, input) {
     this.#refusals = [];
     for (const file of [...(input.files ?? [])]) {
-      const cause = await this.#tryToAttach(file);
+      const cause = await tryToAttach(fields, file);
       if (cause) this.#refusals.push(describeRefusal(file.name, cause));
     }
     input.value = "";
     rerender();
-  }
-
-  /**
-   * Attaches a file. Returns why it cannot, or null.
-   * @type {(file: File) => Promise<Cause | null>}
-   */
-  async #tryToAttach(file) {
-    const { name, size } = file;
-    const totalBytes = this.#files.reduce((sum, otherFile) => sum + otherFile.size, size);
-    if (totalBytes > MAX_BYTES) return "size";
-    if (this.#files.length >= MAX_FILES) return "count";
-    const content = await readBase64(file);
-    if (content === null) return "unreadable";
-    this.#files.push({ name: this.#unusedName(name), size, content });
-    return null;
-  }
-
-  /**
-   * Numbers a name that is taken, so that the writer and the recipients can tell the files apart.
-   * A second `minutes.pdf` becomes `minutes (2).pdf`.
-   * @param {string} name
-   */
-  #unusedName(name) {
-    const takenNames = new Set(this.#files.map((file) => file.name));
-    let candidate = name;
-    for (let number = 2; takenNames.has(candidate); number++) {
-      candidate = name.replace(/(\.[^.]*)?$/, ` (${number})$1`);
-    }
-    return candidate;
-  }
-
-  /** @param {string} name */
-  #remove(name) {
-    this.#files = this.#files.filter((file) => file.name !== name);
-    this.#refusals = [];
-    rerender();
-  }
-
-  #preview() {
-    const text = this.typed.text.trim();
-    const formatted = createStaticResource(async () => (text ? formattedText(text) : t("mailings.preview_needs")));
-    const renderPreview = () => renderResource(formatted, (content) => html`<div class="text-panel">${content}</div>`);
-    return openDialog(t("mailings.preview"), renderPreview, { isWide: true });
   }
 
   /**
@@ -140,15 +121,15 @@ export class MessageFields {
    * @param {string} label
    * @param {Parameters<Fields["textarea"]>[2]} options
    */
-  render(fields, label = t("invite.text"), options = { isOptional: true, maxLength: 2000 }) {
+  render(fields, label = t("invite.text"), options = { isOptional: true, ...limits.InvitationRequest.text }) {
     const area = () => /** @type {HTMLTextAreaElement} */ (document.getElementById(fields.idOf("text")));
     const controlOptions = /** @type {const} */ ({ variant: "tertiary", isRepeatable: true });
     return html`
       <div>
-        ${fields.textarea("text", label, { ...options, value: this.typed.text, onChange: (text) => this.#change({ text }) })}
+        ${fields.textarea("text", label, { ...options, value: this.draft.text, onChange: () => this.draft.onChange?.() })}
         <div class="formats">
           ${formatButtons(area, controlOptions)}
-          ${button(t("mailings.preview"), () => this.#preview(), controlOptions)}
+          ${button(t("mailings.preview"), () => preview(fields.values.text("text")), controlOptions)}
         </div>
       </div>
       ${this.#renderFilesField(fields)} ${sessionHasScope("mail:send") ? this.#renderTimeField(fields) : nothing} ${this.renderReplyNotice()}`;
@@ -157,16 +138,22 @@ export class MessageFields {
   /** @param {Fields} fields */
   #renderFilesField(fields) {
     const field = fields.declare("files", t("mailings.files"), { isOptional: true, hint: t("mailings.files_hint") });
+    const files = fields.state("files", /** @type {File[]} */ ([]));
     const input = () => /** @type {HTMLInputElement} */ (document.getElementById(`${field.id}-input`));
-    /** @param {Mail["FileResponse"]} file */
+    /** @param {File} removed */
+    const remove = (removed) => {
+      this.#refusals = [];
+      files.set(files.value.filter((file) => file !== removed));
+    };
+    /** @param {File} file */
     const renderRow = (file) => html`<li><span class="anywhere">${describeFile(file)}</span>
-      ${button(t("mailings.files_remove"), () => this.#remove(file.name), { variant: "tertiary", ariaContext: file.name })}</li>`;
+      ${button(t("mailings.files_remove"), () => remove(file), { variant: "tertiary", ariaContext: file.name })}</li>`;
     return html`<fieldset class="choices files" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
       <legend class="ds-label">${field.label}</legend>${field.hint}
-      ${this.#files.length ? html`<ul>${this.#files.map(renderRow)}</ul>` : nothing}
+      ${files.value.length ? html`<ul>${files.value.map(renderRow)}</ul>` : nothing}
       ${field.error}
       ${this.#refusals.map((text) => html`<p class="ds-validation-message anywhere" role="alert">${text}</p>`)}
-      <input id="${field.id}-input" type="file" multiple hidden accept=${ACCEPT} @change=${() => this.#attachChosenFiles(input())}>
+      <input id="${field.id}-input" type="file" multiple hidden accept=${ACCEPT} @change=${() => this.#attachChosenFiles(fields, input())}>
       <div>${button(t("mailings.files_add"), () => input().click(), { icon: "plus", isRepeatable: true })}</div>
     </fieldset>`;
   }
@@ -176,52 +163,60 @@ export class MessageFields {
     return fields.input("send_at", t("mailings.send_at"), {
       type: "datetime-local",
       isOptional: true,
-      value: this.typed.time,
+      value: this.draft.time,
       hint: t("mailings.send_at_hint"),
       errorMessage: t("mailings.send_at_invalid"),
-      onChange: (time) => this.#change({ time }),
+      onChange: () => this.draft.onChange?.(),
     });
   }
 
   /**
-   * Returns the sentence for a file that the mail service refused, or undefined for any other error.
-   * @param {ApiError} error
-   */
-  describeFileError(error) {
-    const file = /** @type {{index: number, cause: Cause} | undefined} */ (error.more.file);
-    return file && describeRefusal(this.#files[file.index]?.name ?? "", file.cause);
-  }
-
-  /**
    * Makes a request with the fields' values. A refused file becomes an error at its field.
-   * @param {(values: Required<Pick<Mail["InvitationRequest"], "text" | "files" | "send_at">>) => Promise<unknown>} request
+   * @template T
+   * @param {Values} values
+   * @param {(message: Required<Pick<Mail["InvitationRequest"], "text" | "files" | "send_at">>) => Promise<T>} request
    */
-  async send(request) {
+  async send(values, request) {
+    const files = await Promise.all(
+      filesIn(values).map(async (file) => ({ name: file.name, content: await readBase64(file) })),
+    );
     try {
-      await request({ text: this.typed.text.trim() || null, files: this.files, send_at: this.#sendAt });
+      return await request({ text: values.optional("text"), files, send_at: sendAtIn(values) });
     } catch (error) {
-      const fileRefusal = error instanceof ApiError && this.describeFileError(error);
-      throw fileRefusal ? new ValidationError({ files: fileRefusal }) : error;
+      if (!(error instanceof ApiError && error.more.file)) throw error;
+      const { index, cause } = /** @type {{index: number, cause: Cause}} */ (error.more.file);
+      throw new ValidationError({ files: describeRefusal(files[index]?.name ?? "", cause) });
     }
   }
 
-  /** @param {Mail["InvitationRequest"]} invitation */
-  invite(invitation) {
-    return this.send((values) => post("/mail/invitations", { body: { ...invitation, ...values } }));
+  /**
+   * Sends an invitation, which gets the form's id.
+   * @param {Values} values
+   * @param {Mail["InvitationRequest"]} invitation
+   */
+  invite(values, invitation) {
+    return this.send(values, (message) =>
+      post("/mail/invitations", { body: { id: values.id, ...invitation, ...message } }),
+    );
   }
 
   /**
    * Returns a sentence that says when a scheduled message will be sent.
+   * @param {Values} values
    * @param {string} ifAtOnce The sentence otherwise.
    */
-  describeSending(ifAtOnce) {
-    return this.#sendAt ? t("mailings.scheduled_about", { when: formatInstant(this.#sendAt) }) : ifAtOnce;
+  describeSending(values, ifAtOnce) {
+    const sendAt = sendAtIn(values);
+    return sendAt ? t("mailings.scheduled_about", { when: formatInstant(sendAt) }) : ifAtOnce;
   }
 
-  /** The files and the time, for the question before sending. */
-  summary() {
-    const names = this.#files.map(({ name }) => name).join(", ");
-    const attached = names ? t("mailings.files_summary", { names }) : "";
-    return `${attached} ${this.describeSending("")}`.trim();
+  /**
+   * The files and the time, for the question before sending.
+   * @param {Values} values
+   */
+  summary(values) {
+    const names = filesIn(values).map(({ name }) => name);
+    const attached = names.length ? t("mailings.files_summary", { names: names.join(", ") }) : "";
+    return `${attached} ${this.describeSending(values, "")}`.trim();
   }
 }

@@ -16,6 +16,7 @@
 /** @import { Fields } from "../../ui/fields.js" */
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
+import { limits } from "../../api/limits/mail.js";
 import { withLabels } from "../../texts/names.js";
 import { FIRST_LEADER, ROLES, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { html, nothing } from "../../ui/html.js";
@@ -29,7 +30,7 @@ import { t } from "./texts/index.js";
  */
 
 /** The most members that a selection can name by their ids. */
-export const MAX_CHOSEN = 1000;
+export const MAX_CHOSEN = limits.MailingRequest.member_ids.maxItems;
 /** The named lists that exist both in the member register and as recipients of mail. */
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
 /** Members are tagged with words from a vocabulary, such as "school". A word is of one of these kinds. */

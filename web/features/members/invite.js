@@ -103,10 +103,10 @@ function invite(kind, invited, unitOrCode) {
       ${message.render(fields)}
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
-      await message.invite({ id: values.id, unit, kind, about_id: values.text("about_id"), ...selection });
+      await message.invite(values, { unit, kind, about_id: values.text("about_id"), ...selection });
       isSent = true;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
-      return { successMessage: message.describeSending(t("invite.done")), rowId };
+      return { successMessage: message.describeSending(values, t("invite.done")), rowId };
     },
     formatError: ({ errors }) => (errors.member_ids ? t("invite.not_members") : undefined),
   });

@@ -2,8 +2,7 @@
 
 /** @import { Selection } from "../../features/mail/selection.js" */
 /** @import { Activity } from "../../features/activities/activity_form.js" */
-import { post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { lookUp } from "../../api/client.js";
 import { hasRule } from "../../features/activities/details.js";
 import { MessageFields } from "../../features/mail/message_fields.js";
 import {
@@ -24,12 +23,11 @@ import { t } from "./texts/index.js";
 
 /** @param {Activity} activity */
 export function openInvitationForm({ id: about_id, kind, unit, unit_name, board_only, open }) {
-  const id = newId();
   const message = new MessageFields(unit);
   /** @type {Selection} */
   const selection = board_only ? { member_list: "board" } : {};
   const sent_as = hasRule(kind, "decides") ? "summons" : "invitation";
-  const count = () => post("/mail/audience", { body: { unit, sent_as, ...selection } });
+  const count = () => lookUp("/mail/audience", { body: { unit, sent_as, ...selection } });
   const audience = createStaticResource(count);
   const interests = createStaticResource(() => fetchVocabularyChoices("interest"));
   const renderSummary = (/** @type {Mail["AudienceResponse"]} */ counts) =>
@@ -60,12 +58,15 @@ export function openInvitationForm({ id: about_id, kind, unit, unit_name, board_
       ${message.render(fields)}
       <div aria-live="polite">${renderResource(audience, renderSummary)}</div>
       <p class="soft">${t("activities.invitation_about")}</p>`,
-    async save() {
+    async save(values) {
       const counts = await count();
       if (!counts.recipients && !describeLetters(counts, selection))
         throw new ValidationError({ member_list: t("mailings.nobody") });
-      await message.invite({ id, unit, kind: "activity", about_id, ...selection });
-      return { successMessage: message.describeSending(t("invite.done")), href: buildUrl(`/mailings/${id}`) };
+      await message.invite(values, { unit, kind: "activity", about_id, ...selection });
+      return {
+        successMessage: message.describeSending(values, t("invite.done")),
+        href: buildUrl(`/mailings/${values.id}`),
+      };
     },
   });
 }

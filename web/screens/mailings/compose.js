@@ -12,10 +12,11 @@
  */
 
 /** @import { Context, Screen } from "../../types.js" */
-/** @import { Fields } from "../../ui/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { LeftOut, Selection } from "../../features/mail/selection.js" */
-import { post } from "../../api/client.js";
-import { hasErrorCode, newId } from "../../api/requests.js";
+import { lookUp, post } from "../../api/client.js";
+import { limits } from "../../api/limits/mail.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { MessageFields } from "../../features/mail/message_fields.js";
 import {
   choiceOf,
@@ -34,7 +35,7 @@ import { CancelledError, ValidationError } from "../../ui/errors.js";
 import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, page } from "../../ui/layout.js";
-import { navigateWithToast, runMutation, showErrorToast } from "../../ui/mutation.js";
+import { runMutation, showErrorToast } from "../../ui/mutation.js";
 import { pickUnit } from "../../ui/pickers.js";
 import { loadStyles, rerender } from "../../ui/render.js";
 import { createResource, renderResource } from "../../ui/resource.js";
@@ -45,7 +46,7 @@ await loadStyles(new URL("mailings.css", import.meta.url));
 
 /**
  * @typedef {object} Draft
- * @property {string} id
+ * @property {string | undefined} [id] The id under which the draft may have been sent.
  * @property {Selection} selection
  * @property {Selection} [customSelection] Stays among the choices while the officer tries a named list.
  * @property {LeftOut[]} leftOut Belongs to the custom selection.
@@ -83,8 +84,8 @@ function renderLeftOut(leftOut) {
 }
 
 /**
- * The form and its draft, which is kept in `sessionStorage` so that it survives a reload. The draft has the mailing's id,
- * so if the officer sends again after a lost response, the server recognises the mailing and does not send it twice.
+ * The form and its draft, which is kept in `sessionStorage` so that it survives a reload. A reload makes the page forget
+ * a request that has got no answer. So the draft keeps that request's id, and the server does not send the mailing twice.
  */
 class Composer {
   /** @param {Context} context */
@@ -92,101 +93,113 @@ class Composer {
     this.unit = unit;
     this.storageKey = draftKey(session);
     const stored = JSON.parse(sessionStorage.getItem(this.storageKey) ?? "{}");
-    /** @type {Draft} */
-    this.draft = { id: newId(), selection: {}, leftOut: [], subject: "", text: "", ...stored };
+    /**
+     * The draft as it was when the page was loaded.
+     * @type {Draft}
+     */
+    this.draft = { selection: {}, leftOut: [], subject: "", text: "", ...stored };
     const { selection } = this.draft;
     if (isCustom(selection)) this.draft.customSelection = selection;
     const { interest, competence } = this.draft.customSelection ?? {};
     /** The names of interests and competences, with which the custom selection is described. */
     this.vocabulary = createResource(async () => (interest || competence ? fetchVocabulary() : []));
-    this.audience = createResource(() => this.#fetchAudience());
     const { text, time } = this.draft;
-    this.message = new MessageFields(unit.code, { text, time, onChange: (changes) => this.#change(changes) });
+    this.message = new MessageFields(unit.code, { text, time, onChange: () => this.#storeDraft() });
+    /** @type {Form} */
     this.form = new Form({
       fields: (fields) => this.#renderFields(fields),
+      limits: limits.MailingRequest,
       submitLabel: t("mailings.send"),
-      save: () => this.#send(),
-      secondary: button(t("mailings.test"), () => this.#test()),
+      save: (values) => this.#send(values),
+      secondary: button(t("mailings.test"), () => this.#test(this.form.values)),
     });
+    this.audience = createResource(() => this.#fetchAudience(this.form.values));
   }
 
-  #fetchAudience() {
-    return post("/mail/audience", { body: { unit: this.unit.code, ...this.draft.selection } });
+  /** @param {Values} values */
+  #fetchAudience(values) {
+    return lookUp("/mail/audience", { body: { unit: this.unit.code, ...this.#selectionIn(values) } });
   }
 
-  /** @param {Partial<Draft>} changes */
-  #change(changes) {
-    Object.assign(this.draft, changes);
-    this.#storeDraft();
+  /** @type {(values: Values) => Selection} */
+  #selectionIn(values) {
+    const choice = values.text("member_list");
+    const role = /** @type {Selection["role"]} */ (values.get("role") ?? this.draft.selection.role);
+    if (choice === CUSTOM) return this.draft.customSelection ?? {};
+    if (choice === "holders" && role) return { role };
+    // Until the form has been rendered, there is no choice.
+    return selectionOf(choice) ?? this.draft.selection;
   }
 
   #storeDraft() {
-    sessionStorage.setItem(this.storageKey, JSON.stringify(this.draft));
+    const { values } = this.form;
+    const typed = { subject: values.get("subject"), text: values.get("text"), time: values.get("send_at") };
+    const draft = { ...this.draft, ...typed, selection: this.#selectionIn(values) };
+    sessionStorage.setItem(this.storageKey, JSON.stringify(draft));
   }
 
-  /** @param {Selection} selection */
-  #select(selection) {
-    this.#change({ selection });
+  #onSelect() {
     // Show "Loading" instead of the previous selection's numbers.
     this.audience.value = undefined;
-    this.audience.refetch();
     rerender();
+    this.#storeDraft();
+    this.audience.refetch();
   }
 
   /** @param {Fields} fields */
   #renderFields(fields) {
-    const { selection, customSelection: custom, subject } = this.draft;
+    const { selection: first, customSelection: custom, subject } = this.draft;
     const customChoices = custom ? [{ value: CUSTOM, label: describeSelection(custom, this.vocabulary.value) }] : [];
     const lists = [...customChoices, ...recipientChoices()];
-    const choice = isCustom(selection) ? CUSTOM : choiceOf(selection);
-    const isToAll = choice === "all";
+    const listField = fields.select("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
+      value: isCustom(first) ? CUSTOM : choiceOf(first),
+      // The API's errors about `member_ids` belong at this field too.
+      apiNames: ["member_ids"],
+      errorMessage: t("invite.not_members"),
+      onChange: () => this.#onSelect(),
+    });
+    const choice = fields.values.text("member_list");
+    const selection = this.#selectionIn(fields.values);
     return html`
       <div class="columns recipients">
-        <div class="stack">
-          ${fields.select("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
-            value: choice,
-            // The API's errors about `member_ids` belong at this field too.
-            apiNames: ["member_ids"],
-            errorMessage: t("invite.not_members"),
-            onChange: (value) => this.#select(selectionOf(value) ?? custom ?? {}),
-          })}
-          ${roleField(fields, selection, (holders) => this.#select(holders))}
-        </div>
+        <div class="stack">${listField}${roleField(fields, selection, () => this.#onSelect())}</div>
         <div class="audience" aria-live="polite">${renderResource(this.audience, (audience) => renderSummary(audience, selection))}
           ${choice === CUSTOM ? renderLeftOut(this.draft.leftOut) : nothing}
-          ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
+          ${choice === "all" ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
       </div>
       ${fields.input("subject", t("mailings.subject"), {
         value: subject,
-        maxLength: 200,
         errorMessage: t("mailings.subject_invalid"),
-        onChange: (subject) => this.#change({ subject }),
+        onChange: () => this.#storeDraft(),
       })}
-      ${this.message.render(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
+      ${this.message.render(fields, t("mailings.text"), { rows: 9, hint: t("mailings.text_hint") })}`;
   }
 
-  #content() {
-    return { unit: this.unit.code, subject: this.draft.subject.trim(), text: this.draft.text.trim() };
+  /** @param {Values} values */
+  #content(values) {
+    return { unit: this.unit.code, subject: values.text("subject"), text: values.text("text") };
   }
 
-  #test() {
-    const content = this.#content();
+  /** @param {Values} values */
+  #test(values) {
+    const content = this.#content(values);
     if (!content.subject || !content.text) return showErrorToast(t("mailings.test_needs"));
-    return runMutation(
-      async () => {
-        const sent = await post("/mail/mailings/test", { body: { ...content, files: this.message.files } });
-        return { successMessage: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
-      },
-      (error) => this.message.describeFileError(error),
-    );
+    return runMutation(async () => {
+      // A test stores nothing. As a write, it would be repeated if it failed, and hold up the real mailing.
+      const sent = await this.message.send(values, ({ files }) =>
+        lookUp("/mail/mailings/test", { body: { ...content, files } }),
+      );
+      return { successMessage: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
+    });
   }
 
   /**
    * Counts the recipients afresh, and asks the officer. Throws ValidationError if there are none.
-   * @param {Selection} selection
+   * @param {Values} values
    */
-  async #confirmSending(selection) {
-    const audience = await this.#fetchAudience();
+  async #confirmSending(values) {
+    const selection = this.#selectionIn(values);
+    const audience = await this.#fetchAudience(values);
     const count = audience.recipients;
     // Members without a working e-mail address can get a printed letter instead.
     const letters = describeLetters(audience, selection);
@@ -194,40 +207,46 @@ class Composer {
     if (!count) {
       return confirm({
         title: t("mailings.letters_only_ask"),
-        message: `${letters} ${this.message.summary()}`,
+        message: `${letters} ${this.message.summary(values)}`,
         confirmLabel: t("mailings.letters_only_confirm"),
         isDestructive: false,
       });
     }
     const toProspects = selection.member_list === "prospects";
-    const params = { subject: this.#content().subject, unit: this.unit.name };
+    const params = { subject: values.text("subject"), unit: this.unit.name };
     const explanation = t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", params);
     return confirm({
       title: t(toProspects ? "mailings.send_ask_prospects" : "mailings.send_ask", { count }),
-      message: `${explanation} ${letters} ${this.message.summary()}`,
+      message: `${explanation} ${letters} ${this.message.summary(values)}`,
       confirmLabel: t("mailings.send_to", { count }),
       isDestructive: false,
     });
   }
 
-  async #send() {
-    const { id, selection } = this.draft;
-    const isConfirmed = await this.#confirmSending(selection);
-    if (!isConfirmed) throw new CancelledError();
-    // Store the id before it is used, in case the response is lost.
+  /** @param {string | undefined} id */
+  #storeSentId(id) {
+    this.draft.id = id;
     this.#storeDraft();
+  }
+
+  /** @param {Values} values */
+  async #send(values) {
+    const isConfirmed = await this.#confirmSending(values);
+    if (!isConfirmed) throw new CancelledError();
+    const id = this.draft.id ?? values.id;
+    this.#storeSentId(id);
+    const mailing = { id, ...this.#selectionIn(values), ...this.#content(values) };
     try {
-      await this.message.send((values) =>
-        post("/mail/mailings", { body: { id, ...selection, ...values, ...this.#content() } }),
-      );
+      await this.message.send(values, (message) => post("/mail/mailings", { body: { ...message, ...mailing } }));
     } catch (error) {
       if (!hasErrorCode(error, "id_in_use")) throw error;
-      // An earlier attempt went out with other content. Say so, and let a further attempt be a new mailing.
-      this.#change({ id: newId() });
+      // It went out with other content before the reload. Say so, and let a further attempt be a new mailing.
+      this.#storeSentId(undefined);
       throw new ValidationError({ id: t("mailings.already_sent") });
     }
     sessionStorage.removeItem(this.storageKey);
-    await navigateWithToast(buildUrl(`/mailings/${id}`), this.message.describeSending(t("mailings.send_done")));
+    const successMessage = this.message.describeSending(values, t("mailings.send_done"));
+    return { successMessage, goTo: buildUrl(`/mailings/${id}`) };
   }
 }
 

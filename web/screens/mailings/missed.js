@@ -14,7 +14,7 @@ import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState } from "../../ui/layout.js";
-import { confirmAndMutate, showErrorToast } from "../../ui/mutation.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
 import { joinShortPages } from "../../ui/pages.js";
 import { createPagedResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
@@ -80,7 +80,7 @@ async function fetchMissed(mailing, cursor) {
  * Asks, and then sends the mailing again to those of the missed recipients who can be reached now.
  * @param {Mailing} mailing
  */
-async function resend({ id, kind }) {
+function resend({ id, kind }) {
   const warning = kind === "consultation" ? ` ${t("mailings.resend_consultation")}` : "";
   const question = {
     title: t("mailings.resend_ask"),
@@ -88,15 +88,13 @@ async function resend({ id, kind }) {
     confirmLabel: t("mailings.resend"),
     isDestructive: false,
   };
-  let reachedNobody = false;
-  await confirmAndMutate(question, async () => {
+  return confirmAndMutate(question, async () => {
     const path = { message_id: id };
     const { recipients: count } = await post("/mail/messages/{message_id}/resend", { path, body: {} });
-    reachedNobody = !count;
-    return count ? { successMessage: t("mailings.resend_done", { count }) } : undefined;
+    if (count) return { successMessage: t("mailings.resend_done", { count }) };
+    const nobody = t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody");
+    return { successMessage: nobody, isIncomplete: true };
   });
-  // This must come afterwards, since a change that ends without a message clears the toast.
-  if (reachedNobody) showErrorToast(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
 }
 
 /** @param {Mailing} mailing */

@@ -103,7 +103,7 @@ export default {
     other: "The message is sent again to {count} members.",
   },
   "mailings.resend_nobody":
-    "None of them can be reached by e-mail now. Ask {role.register} to correct the addresses, or print letters.",
+    "Nobody else can be reached by e-mail now. Ask {role.register} to correct the addresses, or print letters.",
   "mailings.result": "Result",
   "mailings.send": "Send …",
   "mailings.send_about": "“{subject}” goes to members in {unit}. A sent message cannot be taken back.",

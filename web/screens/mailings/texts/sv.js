@@ -104,7 +104,7 @@ export default {
     other: "Mejlet skickas igen till {count} medlemmar.",
   },
   "mailings.resend_nobody":
-    "Ingen av dem går att nå med mejl nu. Be {role.register} att rätta adresserna, eller skriv ut brev.",
+    "Ingen mer går att nå med mejl nu. Be {role.register} att rätta adresserna, eller skriv ut brev.",
   "mailings.result": "Resultat",
   "mailings.send": "Skicka …",
   "mailings.send_about": "”{subject}” går till medlemmar i {unit}. Ett skickat mejl går inte att ta tillbaka.",

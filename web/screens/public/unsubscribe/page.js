@@ -2,6 +2,7 @@
 
 /** @import { PublicContext, Screen } from "../../../types.js" */
 import { lookUp, patch, post } from "../../../api/client.js";
+import { limits } from "../../../api/limits/mail.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { choose, renderPreferenceCards } from "../../../features/mail/preferences.js";
 import { publicPaths } from "../../../texts/programme.js";
@@ -11,8 +12,6 @@ import { button, messagePage, page } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { getHashParam } from "../../../ui/url.js";
-
-const MAX_TOKEN_LENGTH = 100;
 
 /**
  * Returns null if the link is wrong or too old.
@@ -49,7 +48,10 @@ let hasWithdrawn = false;
 function renderWithdrawal(token) {
   const withdraw = () =>
     runMutation(async () => {
-      await post("/mail/unsubscribe", { query: { token }, token: null });
+      await post("/mail/unsubscribe", { query: { token }, token: null }).catch((error) => {
+        const isAlreadyErased = hasErrorCode(error, "not_found");
+        if (!isAlreadyErased) throw error;
+      });
       hasWithdrawn = true;
     });
   const action = button(t("preferences.withdraw"), withdraw, { variant: "primary" });
@@ -59,7 +61,7 @@ function renderWithdrawal(token) {
 /** @type {Screen<PublicContext>} */
 export default function unsubscribe() {
   addEventListener("hashchange", () => location.reload());
-  const token = getHashParam("k")?.slice(0, MAX_TOKEN_LENGTH) ?? "";
+  const token = getHashParam("k")?.slice(0, limits.LinkTokenRequest.token.maxLength) ?? "";
   const preferences = createResource(() => fetchPreferences(token));
   return () => {
     if (hasWithdrawn)

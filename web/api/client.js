@@ -8,7 +8,8 @@
  * throw, but waits until the request has been repeated. See `attempts.js`.
  *
  * A request is sent as the person who has signed in, unless the option `token` gives another access token, or is null
- * for an anonymous request. The option `purpose` says why personal data is read, for the access log.
+ * for an anonymous request. A function gives a new token for each repetition.
+ * The option `purpose` says why personal data is read, for the access log.
  */
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
@@ -52,7 +53,7 @@ async function fetchResponse(method, url, { body, purpose, token, requestId }) {
   const headers = {};
   if (purpose) headers["X-Purpose"] = purpose;
   if (requestId) headers["X-Request-Id"] = requestId;
-  if (token) headers.Authorization = `Bearer ${token}`;
+  if (token) headers.Authorization = `Bearer ${typeof token === "string" ? token : await token()}`;
   const isAsPerson = token === undefined;
   if (!isAsPerson) return request(url, body, headers, method);
   try {

@@ -22,7 +22,7 @@ export interface Extras {
   /** Why personal data is read. With a purpose, the service shows it, and logs the reading. */
   purpose?: string;
   /** A token to use instead of the session's. Null sends none. */
-  token?: string | null;
+  token?: string | (() => Promise<string>) | null;
   /** Requests with the same id can be followed together in the log. */
   requestId?: string;
 }

@@ -3,7 +3,7 @@
  * An answer is one of the options, or a ballot on all statements. It is secret, so the browser does not store it.
  */
 
-import { hasErrorCode, newId, ServiceUnavailableError } from "../../api/requests.js";
+import { ApiError, hasErrorCode, newId } from "../../api/requests.js";
 import { t } from "../../texts/common/index.js";
 import { coverPage } from "../../ui/cover.js";
 import { confirm } from "../../ui/dialog.js";
@@ -24,14 +24,11 @@ import { formatMoment, nameOfUnit, renderResultBars } from "./views.js";
 const RETRY_SECONDS = 5;
 const STATEMENTS_PER_MINUTE = 6;
 
-/**
- * Waits for the seconds that the service asks for, or until the device is online again.
- * @param {number} seconds
- */
-const waitToRetry = (seconds) =>
+/** Waits a few seconds, or until the device is online again. */
+const waitToRetry = () =>
   new Promise((resolve) => {
     addEventListener("online", resolve, { once: true });
-    setTimeout(resolve, 1000 * Math.max(seconds, RETRY_SECONDS));
+    setTimeout(resolve, 1000 * RETRY_SECONDS);
   });
 
 /**
@@ -53,54 +50,57 @@ export class Answering {
   /** @type {Ballot | undefined} */
   #ballot;
   #statusId = newId();
+  #tryToSend;
 
   /**
-   * @param {(body: Body) => Promise<unknown>} send Makes one attempt to send the answer.
+   * @param {(body: Body) => Promise<unknown>} send
    */
   constructor(send) {
-    this.send = send;
+    this.#tryToSend = (/** @type {Body} */ body) =>
+      runMutation(async () => {
+        this.#progress = await this.#outcomeOf(send(body));
+        this.#ballot = undefined;
+      });
   }
 
   /** Whether the consultation closed before this page's answer was confirmed. */
   isLate = () => this.#progress === "late" || this.#progress === "unsure";
 
+  #isOnItsWay = () => this.#progress === "sending" || this.#progress === "waiting";
+
   /**
-   * Sends the answer until it gets a response. The service counts only the first that arrives.
-   * @param {Body} body
+   * Returns what came of sending the answer. The service refuses a repetition like any second answer, or else
+   * somebody could find out how the member voted by trying each option.
+   * @param {Promise<unknown>} sending
    */
-  async #deliver(body) {
-    for (let isRetry = false; ; isRetry = true) {
-      try {
-        await this.send(body);
-        return "saved";
-      } catch (error) {
-        if (hasErrorCode(error, "already_answered")) return "already_answered";
-        // An attempt that got no response may have arrived before the close.
-        if (hasErrorCode(error, "consultation_not_open")) return isRetry ? "unsure" : "late";
-        if (!(error instanceof ServiceUnavailableError)) throw error;
-        this.#progress = "waiting";
-        rerender();
-        await waitToRetry(error.seconds);
-      }
+  async #outcomeOf(sending) {
+    try {
+      await sending;
+      return "saved";
+    } catch (error) {
+      if (hasErrorCode(error, "already_answered")) return "already_answered";
+      // An attempt that got no response may have arrived before the close.
+      if (hasErrorCode(error, "consultation_not_open")) return this.#progress === "waiting" ? "unsure" : "late";
+      // After a refusal, the member still has the ballot, and can send it again.
+      if (error instanceof ApiError) this.#progress = null;
+      throw error;
     }
   }
 
   /**
-   * After a refusal, the member still has the ballot, and can send it again.
+   * An unsent answer is lost with the page, so the page tries again by itself until the service responds.
    * @param {Body} body
    */
   async #submit(body) {
-    await runMutation(async () => {
-      this.#progress = "sending";
+    this.#progress = "sending";
+    rerender();
+    while (this.#isOnItsWay()) {
+      await this.#tryToSend(body);
+      if (!this.#isOnItsWay()) break;
+      this.#progress = "waiting";
       rerender();
-      try {
-        this.#progress = await this.#deliver(body);
-        this.#ballot = undefined;
-      } catch (error) {
-        this.#progress = null;
-        throw error;
-      }
-    });
+      await waitToRetry();
+    }
     document.getElementById(this.#statusId)?.focus();
   }
 
@@ -128,8 +128,7 @@ export class Answering {
    * @param {{isMain?: boolean}} options Whether this is the screen's primary action.
    */
   form(question, { isMain = true } = {}) {
-    const isOnItsWay = this.#progress === "sending" || this.#progress === "waiting";
-    const isUnsent = Boolean(this.#ballot?.answers.size) || isOnItsWay;
+    const isUnsent = Boolean(this.#ballot?.answers.size) || this.#isOnItsWay();
     return html`<div class="stack" ?data-unsaved=${isUnsent}>${this.#renderWhyNoButtons(question) ?? this.#renderButtons(question, isMain)}</div>`;
   }
 

@@ -13,23 +13,25 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
-import { post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+/** @import { MutationResult } from "../../ui/mutation.js" */
+import { patch, post } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, instantOf, today } from "../../texts/formats.js";
 import { topicName } from "../../texts/names.js";
+import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
-import { openFormDialog } from "../../ui/form.js";
+import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
-import { navigateWithToast } from "../../ui/mutation.js";
-import { rerender } from "../../ui/render.js";
+import { secondStep } from "../../ui/mutation.js";
+import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
 import { nameOfUnit } from "./views.js";
 
 const KINDS = /** @type {const} */ (["statements", "options"]);
 const MIN_OPTIONS = 2;
-const MAX_OPTIONS = 10;
-const MAX_OPTION_LENGTH = 200;
+const MAX_OPTIONS = limits.ConsultationRequest.options.maxItems;
+const MAX_OPTION_LENGTH = limits.ConsultationRequest.options.items.maxLength;
 
 /**
  * @param {Fields} fields
@@ -37,8 +39,8 @@ const MAX_OPTION_LENGTH = 200;
  */
 export const renderQuestionField = (fields, value) =>
   fields.textarea("question", t("consultations.question"), {
+    ...limits.ConsultationRequest.question,
     rows: 2,
-    maxLength: 500,
     value,
     errorMessage: t("consultations.impersonal"),
   });
@@ -107,13 +109,23 @@ export const inviteToConsultation = (id, unit) =>
  * @param {string} id
  * @param {string} unit
  * @param {Values} values
- * @returns {Promise<never>}
+ * @returns {Promise<MutationResult>}
  */
 export async function finishOpening(id, unit, values) {
-  // `allSettled` ignores a failed invitation. The consultation is open all the same, and its page offers to send the mail.
-  if (values.isChecked("mail")) await Promise.allSettled([inviteToConsultation(id, unit)]);
-  return navigateWithToast(buildUrl(`/consultations/${id}`), t("consultations.asked"));
+  const url = buildUrl(`/consultations/${id}`);
+  const done = { successMessage: t("consultations.asked"), goTo: url };
+  if (!values.isChecked("mail")) return done;
+  const stillToDo = t("consultations.not_invited");
+  // If this fails, the consultation's page offers to send the mail.
+  return { ...(await secondStep(() => inviteToConsultation(id, unit), { done, stillToDo })), href: url };
 }
+
+/**
+ * @param {string} consultation_id A draft's id.
+ * @param {string} question
+ */
+export const saveQuestion = (consultation_id, question) =>
+  patch("/campaign/consultations/{consultation_id}", { path: { consultation_id }, body: { question } });
 
 /**
  * Opens the form for a new consultation.
@@ -123,47 +135,49 @@ export async function finishOpening(id, unit, values) {
  *   about it, and the draft's page lists only the proposals on that topic.
  */
 export function askMembers(unit, topic) {
-  const id = newId();
   const suggestedQuestion = topic ? t("consultations.topic_question", { topic: topicName(topic) }) : "";
   const kindChoices = KINDS.map((kind) => ({
     value: kind,
     label: t(`consultations.kind.${kind}`),
     hint: t(`consultations.kind.${kind}_hint`),
   }));
-  let chosenKind = "statements";
-
-  /** @param {string} kind */
-  function chooseKind(kind) {
-    chosenKind = kind;
-    rerender();
-  }
+  const opensAtOnce = (/** @type {Values} */ values) => values.text("kind") === "options";
 
   /** @param {Fields} fields */
   function renderFields(fields) {
-    const opensAtOnce = chosenKind === "options";
     const unitName = nameOfUnit(unit.code, unit.name);
     return html`
       ${renderQuestionField(fields, suggestedQuestion)}
-      ${fields.choices("kind", t("consultations.kind"), kindChoices, { value: "statements", onChange: chooseKind })}
-      ${opensAtOnce ? [renderOptionsField(fields), renderOpeningFields(fields, unitName)] : nothing}`;
+      ${fields.choices("kind", t("consultations.kind"), kindChoices, { value: "statements" })}
+      ${opensAtOnce(fields.values) ? [renderOptionsField(fields), renderOpeningFields(fields, unitName)] : nothing}`;
   }
 
   /** @param {Values} values */
   async function save(values) {
-    const body = { id, unit: unit.code, question: values.text("question") };
-    if (chosenKind === "statements") {
-      // The server makes a draft of a consultation that has no options.
-      await post("/campaign/consultations", { body });
-      return navigateWithToast(buildUrl(`/consultations/${id}`, { topic }), t("consultations.drafted"));
-    }
-    await post("/campaign/consultations", { body: { ...body, options: readOptions(values), ...readPeriod(values) } });
-    return finishOpening(id, unit.code, values);
+    const { id } = values;
+    const question = { id, unit: unit.code, question: values.text("question") };
+    // The server makes a draft of a consultation that has no options.
+    const opening = opensAtOnce(values) ? { options: readOptions(values), ...readPeriod(values) } : null;
+    await post("/campaign/consultations", { body: { ...question, ...opening } });
+    if (opening) return finishOpening(id, unit.code, values);
+    const goTo = buildUrl(`/consultations/${id}`, { topic });
+    return { successMessage: t("consultations.drafted"), goTo, stored: { isDraft: true } };
   }
 
-  return openFormDialog({
-    title: t("consultations.new"),
-    submitLabel: () => t(chosenKind === "options" ? "consultations.ask" : "consultations.begin_draft"),
+  /** @type {import("../../ui/submission.js").Change} */
+  async function change(values, first) {
+    // Only a draft's question can be changed.
+    if (!first?.stored?.isDraft || opensAtOnce(values)) return withFinalNotice(first);
+    await saveQuestion(values.id, values.text("question"));
+    return first;
+  }
+
+  /** @type {Form} */
+  const form = new Form({
+    submitLabel: () => t(opensAtOnce(form.values) ? "consultations.ask" : "consultations.begin_draft"),
     fields: renderFields,
     save,
+    change,
   });
+  return openDialog(t("consultations.new"), (close) => form.render(close));
 }

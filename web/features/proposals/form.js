@@ -2,7 +2,7 @@
 
 /** @import { Content } from "../../types.js" */
 import { getAll } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/campaign.js";
 import { t } from "../../texts/app/index.js";
 import { openDialog } from "../../ui/dialog.js";
 import { Form } from "../../ui/form.js";
@@ -13,18 +13,16 @@ import { topicOptions } from "../topics.js";
 
 /** @typedef {(body: {retry_id: string, topic: string, text: string}) => Promise<unknown>} Send */
 
-export const MAX_LENGTH = 300;
-
 /**
  * @param {Send} send
  * @param {{about: Content, successMessage: string}} texts `about` says who will read the proposal.
  */
 export function propose(send, { about, successMessage }) {
-  const retry_id = newId();
   const topics = createStaticResource(() => getAll("/campaign/me/conversation-topics", {}));
-  const text = { maxLength: MAX_LENGTH, hint: t("proposals.text_hint"), errorMessage: t("consultations.impersonal") };
+  const text = { hint: t("proposals.text_hint"), errorMessage: t("consultations.impersonal") };
   const form = new Form({
     submitLabel: t("proposals.send"),
+    limits: limits.ProposalRequest,
     fields: (fields) => {
       const words = (topics.value ?? []).filter((topic) => !topic.alias_of && !topic.retired).map(({ word }) => word);
       return html`${fields.textarea("text", t("proposals.text"), text)}
@@ -32,7 +30,7 @@ export function propose(send, { about, successMessage }) {
         <p class="soft">${about}</p>`;
     },
     save: async (values) => {
-      await send({ retry_id, topic: values.text("topic"), text: values.text("text") });
+      await send({ retry_id: values.id, topic: values.text("topic"), text: values.text("text") });
       return { successMessage };
     },
   });

@@ -17,6 +17,7 @@
 /** @import { Content } from "../../types.js" */
 /** @import { Consultation } from "./consultation.js" */
 import { download, post } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { inviteToConsultation } from "../../features/consultations/asking.js";
 import { formatMoment } from "../../features/consultations/views.js";
 import { renderTakedownButton } from "../../features/takedown.js";
@@ -48,7 +49,7 @@ function mailInvitation({ id, unit, askerName }) {
  * @param {Consultation} consultation
  */
 function openWithdrawForm({ id }) {
-  const reasonOptions = { maxLength: 200, errorMessage: t("consultations.impersonal") };
+  const reasonOptions = { ...limits.WithdrawConsultationRequest.reason, errorMessage: t("consultations.impersonal") };
   return openFormDialog({
     title: t("consultations.withdraw"),
     submitLabel: t("consultations.withdraw"),
@@ -97,8 +98,8 @@ function closeEarly({ id, closes_at }) {
 /** @param {Consultation} consultation */
 function openBoardAnswerForm({ id, question }) {
   const textOptions = {
+    ...limits.BoardAnswerRequest.text,
     rows: 7,
-    maxLength: 2000,
     hint: t("consultations.answer_hint"),
     errorMessage: t("consultations.impersonal"),
   };

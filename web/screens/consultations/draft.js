@@ -5,12 +5,14 @@
 
 /** @import { Statement } from "../../features/consultations/statements.js" */
 import { get, patch, post, remove } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { newId } from "../../api/requests.js";
 import {
   finishOpening,
   readPeriod,
   renderOpeningFields,
   renderQuestionField,
+  saveQuestion,
 } from "../../features/consultations/asking.js";
 import { renderOriginLine } from "../../features/consultations/statements.js";
 import { capitalise } from "../../texts/formats.js";
@@ -18,7 +20,7 @@ import { topicName } from "../../texts/names.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState, itemList, page } from "../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast, runMutation } from "../../ui/mutation.js";
+import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { createPagedResource, renderResource } from "../../ui/resource.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
@@ -26,15 +28,14 @@ import { t } from "./texts/index.js";
 /** @typedef {Campaign["ConsultationResponse"] & {askerName: string}} Draft */
 
 const MIN_STATEMENTS = 3;
-const MAX_STATEMENTS = 40;
-const MAX_STATEMENT_LENGTH = 300;
+const MAX_STATEMENTS = limits.ConsultationRequest.statements.maxItems;
 const PROPOSALS_TO_OFFER = 20;
 
 /** @type {(fields: import("../../ui/fields.js").Fields, value?: string) => unknown} */
 const statementField = (fields, value) =>
   fields.textarea("text", t("draft.statement"), {
+    ...limits.StatementRequest.text,
     value,
-    maxLength: MAX_STATEMENT_LENGTH,
     hint: t("draft.statement_hint"),
     errorMessage: t("draft.statement_invalid"),
   });
@@ -45,36 +46,42 @@ const removeStatement = ({ id }, statement_id) =>
     path: { consultation_id: id, statement_id },
   });
 
+/** @type {(draft: Draft, statement_id: string, text: string) => Promise<unknown>} */
+const saveWording = ({ id }, statement_id, text) =>
+  patch("/campaign/consultations/{consultation_id}/statements/{statement_id}", {
+    path: { consultation_id: id, statement_id },
+    body: { text },
+  });
+
 /** @param {Draft} draft */
-function openStatementForm(draft) {
-  const id = newId();
-  return openFormDialog({
+const openStatementForm = (draft) =>
+  openFormDialog({
     title: t("draft.write"),
     submitLabel: t("draft.add"),
     fields: (fields) => statementField(fields),
-    save: async (values) => {
-      const body = { id, text: values.text("text") };
+    save: async ({ id, text }) => {
+      const body = { id, text: text("text") };
       await post("/campaign/consultations/{consultation_id}/statements", { path: { consultation_id: draft.id }, body });
       return { successMessage: t("draft.added"), undo: () => removeStatement(draft, id) };
     },
+    change: async ({ id, text }) => {
+      await saveWording(draft, id, text("text"));
+    },
   });
-}
 
 /** @type {(draft: Draft, statement: Statement) => unknown} */
-function reword(draft, { id, text, origin }) {
-  const path = { consultation_id: draft.id, statement_id: id };
-  const save = (/** @type {string} */ text) =>
-    patch("/campaign/consultations/{consultation_id}/statements/{statement_id}", { path, body: { text } });
-  return openFormDialog({
+const reword = (draft, { id, text, origin }) =>
+  openFormDialog({
     title: t("draft.reword"),
     fields: (fields) => html`${statementField(fields, text)}
       ${origin === "member" ? html`<p class="soft">${t("draft.author_sees")}</p>` : nothing}`,
-    save: async (values) => {
-      await save(values.text("text"));
-      return { successMessage: t("draft.changed"), undo: () => save(text) };
+    change: async (values) => {
+      const { changes } = values.diff((typed) => ({ text: typed.text("text") }));
+      if (!changes.text) return;
+      await saveWording(draft, id, changes.text);
+      return { successMessage: t("draft.changed"), undo: () => saveWording(draft, id, text) };
     },
   });
-}
 
 /**
  * A statement that the board wrote is deleted, so that can be undone. One that came from a proposal waits again instead.
@@ -93,18 +100,17 @@ function takeOut(draft, { id, text, origin }) {
 }
 
 /** @param {Draft} draft */
-function changeQuestion({ id, question }) {
-  const save = (/** @type {string} */ question) =>
-    patch("/campaign/consultations/{consultation_id}", { path: { consultation_id: id }, body: { question } });
-  return openFormDialog({
+const changeQuestion = ({ id, question }) =>
+  openFormDialog({
     title: t("draft.change_question"),
     fields: (fields) => renderQuestionField(fields, question),
-    save: async (values) => {
-      await save(values.text("question"));
-      return { successMessage: t("draft.changed"), undo: () => save(question) };
+    change: async (values) => {
+      const { changes } = values.diff((typed) => ({ question: typed.text("question") }));
+      if (!changes.question) return;
+      await saveQuestion(id, changes.question);
+      return { successMessage: t("draft.changed"), undo: () => saveQuestion(id, question) };
     },
   });
-}
 
 /** @param {Draft} draft */
 function discard({ id }) {
@@ -112,7 +118,7 @@ function discard({ id }) {
   return confirmAndMutate({ title, message: t("draft.discard_about"), confirmLabel: title }, async () => {
     const body = { reason: t("draft.discarded") };
     await post("/campaign/consultations/{consultation_id}/withdraw", { path: { consultation_id: id }, body });
-    return navigateWithToast(buildUrl("/consultations"), t("draft.discarded"));
+    return { successMessage: t("draft.discarded"), goTo: buildUrl("/consultations") };
   });
 }
 

@@ -2,12 +2,11 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/membership.js";
 import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { button, card, emptyState, page } from "../../ui/layout.js";
-import { navigateWithToast } from "../../ui/mutation.js";
 import { createPagedResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { buildUrl } from "../../ui/url.js";
@@ -25,22 +24,22 @@ export function statusOf({ opens_on, closes_on, closed_on }) {
 }
 
 function plan() {
-  const id = newId();
   const name = capitalise(formatDate(today(), { month: "long", year: "numeric" }));
   const days = { type: "date", min: today(), max: addDays(today(), 360) };
   return openFormDialog({
     title: t("panel.new"),
     submitLabel: t("panel.plan"),
-    fields: (fields) => html`${fields.input("name", t("panel.name"), { value: name, maxLength: 200 })}
+    limits: limits.WaveRequest,
+    fields: (fields) => html`${fields.input("name", t("panel.name"), { value: name })}
       <div class="columns">
         ${fields.input("opens_on", t("panel.opens_on"), { ...days, value: today() })}
         ${fields.input("closes_on", t("consultations.last_day"), { ...days, value: addDays(today(), OPEN_DAYS), errorMessage: t("panel.closes_invalid") })}
       </div>
       <p class="soft">${t("panel.plan_about")}</p>`,
-    save: async ({ text }) => {
+    save: async ({ id, text }) => {
       const body = { id, name: text("name"), opens_on: text("opens_on"), closes_on: text("closes_on") };
       await post("/membership/panel/waves", { body });
-      return navigateWithToast(buildUrl(`/consultations/panel/${id}`), t("panel.planned"));
+      return { successMessage: t("panel.planned"), goTo: buildUrl(`/consultations/panel/${id}`) };
     },
   });
 }

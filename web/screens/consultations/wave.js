@@ -14,6 +14,7 @@
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Wave } from "./panel.js" */
 import { get, post } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { nameOfUnit } from "../../features/consultations/views.js";
 import { describeChange, formatValue, goalUrl } from "../../features/goals/goal_card.js";
 import { poll } from "../../features/goals/live_scoreboard.js";
@@ -32,7 +33,6 @@ import { t } from "./texts/index.js";
 const REFRESH_MS = 3000;
 /** A wave with fewer answers gets no result. */
 const MIN_ANSWERS = 10;
-const MAX_DRAW_SIZE = 10_000;
 const USUAL_DRAW_SIZE = 2000;
 
 /** Each question's name in the survey, and the name of its result in metrics. */
@@ -85,9 +85,7 @@ const isCounted = (wave, count) => count.countedAnswers >= wave.answered;
 
 /** @param {Wave} wave */
 function drawSample({ id }) {
-  // One seed for each form, so that sending it again invites nobody else.
-  const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
-  const size = { type: "number", min: 1, max: MAX_DRAW_SIZE, value: USUAL_DRAW_SIZE };
+  const size = { ...limits.InvitationsRequest.size, type: "number", value: USUAL_DRAW_SIZE };
   return openFormDialog({
     title: t("panel.draw"),
     submitLabel: t("panel.draw"),
@@ -95,6 +93,8 @@ function drawSample({ id }) {
       ${fields.input("size", t("panel.size"), { ...size, hint: t("panel.size_hint"), errorMessage: t("panel.size_invalid") })}
       <p class="soft">${t("panel.draw_about")}</p>`,
     save: async (values) => {
+      // The seed only identifies the draw, so it is made from the form's id.
+      const seed = Number.parseInt(values.id.slice(0, 8), 16);
       const body = { seed, size: values.number("size") };
       const drawn = await post("/membership/panel/waves/{wave_id}/invitations", { path: { wave_id: id }, body });
       return {

@@ -9,20 +9,22 @@
 /** @import { Unit } from "../../../types.js" */
 /** @import { Proposal } from "../../../features/proposals/views.js" */
 /** @import { ErrorFormatter } from "../../../ui/errors.js" */
+/** @import { Values } from "../../../ui/fields.js" */
 import { getAll, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { getUnit } from "../../../api/session.js";
 import { nameOfUnit } from "../../../features/consultations/views.js";
-import { MAX_LENGTH } from "../../../features/proposals/form.js";
 import { fetchTopics, topicOptions } from "../../../features/topics.js";
 import { openDialog } from "../../../ui/dialog.js";
 import { Form, openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { confirmAndMutate, runMutation } from "../../../ui/mutation.js";
-import { rerender } from "../../../ui/render.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
+
+/** The choice of a new draft, among the ids of the existing drafts. */
+const NEW_DRAFT = "new";
 
 /** @param {{id: string}[]} proposals */
 const idsOf = (proposals) => proposals.map(({ id }) => id);
@@ -40,8 +42,8 @@ const formatGoneError = ({ errors }) => ("ids" in errors ? t("proposals.gone") :
 /** @type {(proposals: Proposal[], kind: "answer" | "decline") => unknown} */
 export function replyToProposals(proposals, kind) {
   const textOptions = {
+    ...limits.ProposalAnswerRequest.text,
     rows: 5,
-    maxLength: 2000,
     hint: t("proposals.answer_hint"),
     errorMessage: t("consultations.impersonal"),
   };
@@ -89,53 +91,36 @@ export function passUp(proposals, unit) {
  * @type {(proposals: Proposal[], unit: Unit) => unknown}
  */
 export function includeInConsultation(proposals, unit) {
-  const newDraftId = newId();
   const single = proposals.length === 1 ? proposals[0] : undefined;
   const drafts = createStaticResource(async () => {
     const all = await getAll("/campaign/consultations", { query: { unit: unit.code, status: "draft" } });
     return all.filter((draft) => draft.unit === unit.code).map((draft) => ({ value: draft.id, label: draft.question }));
   });
-  /**
-   * Until the officer chooses, the first draft is used, or a new one if there is none.
-   * @type {string | undefined}
-   */
-  let chosenId;
-  const draftId = () => chosenId || drafts.value?.[0]?.value || newDraftId;
-  const isNewDraft = () => draftId() === newDraftId;
-  const onChange = (/** @type {string} */ value) => {
-    chosenId = value;
-    rerender();
-  };
-
-  const questionOptions = {
-    maxLength: 500,
-    hint: t("proposals.include.question_hint"),
-    errorMessage: t("consultations.impersonal"),
-  };
-  const wordingOptions = { value: single?.text, maxLength: MAX_LENGTH, hint: t("proposals.include.wording_hint") };
+  /** @type {(values: Values) => string} */
+  const chosenDraft = (values) => values.optional("consultation_id") ?? NEW_DRAFT;
+  const questionOptions = { hint: t("proposals.include.question_hint"), errorMessage: t("consultations.impersonal") };
+  const wordingOptions = { value: single?.text, hint: t("proposals.include.wording_hint") };
   const refused = t("proposals.include.refused");
   const form = new Form({
     submitLabel: t("proposals.include.submit"),
+    limits: limits.ProposalDraftRequest,
     formatError: (error) => ("text" in error.errors ? refused : formatGoneError(error)),
     fields: (fields) => {
-      const choices = [...(drafts.value ?? []), { value: newDraftId, label: t("proposals.include.new") }];
+      const choices = [...(drafts.value ?? []), { value: NEW_DRAFT, label: t("proposals.include.new") }];
       return html`${single ? fields.textarea("text", t("proposals.include.wording"), wordingOptions) : renderQuote(proposals)}
-        ${choices.length > 1 ? fields.choices("consultation_id", t("proposals.include.draft"), choices, { value: draftId(), onChange }) : nothing}
-        ${isNewDraft() ? fields.input("question", t("proposals.include.question"), questionOptions) : nothing}
+        ${choices.length > 1 ? fields.choices("consultation_id", t("proposals.include.draft"), choices, { value: choices[0]?.value }) : nothing}
+        ${chosenDraft(fields.values) === NEW_DRAFT ? fields.input("question", t("proposals.include.question"), questionOptions) : nothing}
         <p class="soft">${t("proposals.include.about")}</p>`;
     },
     save: async (values) => {
-      const consultation_id = draftId();
-      const chosen = { ids: idsOf(proposals), text: values.optional("text") };
-      const { count } = isNewDraft()
-        ? await post("/campaign/proposals/draft", {
-            body: { ...chosen, id: consultation_id, unit: unit.code, question: values.text("question") },
-          })
-        : await post("/campaign/proposals/include", { body: { ...chosen, consultation_id } });
-      return {
-        successMessage: t("proposals.include.done", { count }),
-        href: buildUrl(`/consultations/${consultation_id}`),
-      };
+      const isNew = chosenDraft(values) === NEW_DRAFT;
+      const id = isNew ? values.id : chosenDraft(values);
+      const included = { ids: idsOf(proposals), text: values.optional("text") };
+      const newDraft = { id, unit: unit.code, question: values.text("question") };
+      const { count } = isNew
+        ? await post("/campaign/proposals/draft", { body: { ...included, ...newDraft } })
+        : await post("/campaign/proposals/include", { body: { ...included, consultation_id: id } });
+      return { successMessage: t("proposals.include.done", { count }), href: buildUrl(`/consultations/${id}`) };
     },
   });
   return openDialog(t("proposals.include"), (close) => renderResource(drafts, () => form.render(close)));
@@ -168,7 +153,7 @@ export function joinDuplicates(proposals) {
     submitLabel: t("proposals.join.submit"),
     formatError: formatGoneError,
     fields: (fields) => fields.choices("original_id", t("proposals.join.original"), choices, options),
-    save: async (values) => {
+    change: async (values) => {
       await joinTo(proposals, values.text("original_id"));
       return { successMessage: t("proposals.join.done") };
     },
@@ -203,8 +188,10 @@ export function chooseProposalTopic(proposal) {
     formatError: formatGoneError,
     fields: (fields) =>
       html`${renderQuote([proposal])}${fields.select("topic", t("proposals.topic"), topics.value ?? [], { value: proposal.topic })}`,
-    save: async (values) => {
-      await post("/campaign/proposals/classify", { body: { ids: [proposal.id], topic: values.text("topic") } });
+    change: async (values) => {
+      const { changes } = values.diff(({ text }) => ({ topic: text("topic") }));
+      if (!changes.topic) return;
+      await post("/campaign/proposals/classify", { body: { ids: [proposal.id], topic: changes.topic } });
       return { successMessage: t("proposals.topic_saved"), rowId: proposal.id };
     },
   });

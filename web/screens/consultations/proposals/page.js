@@ -15,6 +15,7 @@
 /** @import { Content, Screen, Unit } from "../../../types.js" */
 /** @import { Proposal } from "../../../features/proposals/views.js" */
 import { get } from "../../../api/client.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { PARTY } from "../../../api/session.js";
 import { proposalExcerpt, renderOutcome, sourceOf } from "../../../features/proposals/views.js";
 import { capitalise } from "../../../texts/formats.js";
@@ -39,7 +40,7 @@ import {
 
 /** The API's names for the two lists: the inbox, and the proposals that have left it. */
 const VIEWS = /** @type {const} */ (["waiting", "handled"]);
-const MAX_SELECTED = 100;
+const MAX_SELECTED = limits.ProposalSelection.ids.maxItems;
 
 /**
  * The table remembers its ticked rows by key. An included proposal stays in the inbox, so the key has the status too, in

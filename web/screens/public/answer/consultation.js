@@ -1,7 +1,7 @@
 /** A member answers a consultation. The link says who it is, and the browser stores nothing. */
 
 /** @import { Ending } from "./ending.js" */
-import { get, post } from "../../../api/client.js";
+import { get, lookUp, post } from "../../../api/client.js";
 import { ApiError, hasErrorCode } from "../../../api/requests.js";
 import { Answering } from "../../../features/consultations/answering.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
@@ -14,7 +14,7 @@ const TOKEN_PATH = "/access/consultation-links/token";
  * @param {string} linkToken
  */
 async function authorise(linkToken) {
-  const { consultation_id, token } = await post(TOKEN_PATH, { body: { token: linkToken }, token: null });
+  const { consultation_id, token } = await lookUp(TOKEN_PATH, { body: { token: linkToken }, token: null });
   return { path: { consultation_id }, token };
 }
 
@@ -35,9 +35,12 @@ async function fetchQuestion(linkToken) {
 /** @param {string} linkToken */
 export function createConsultationView(linkToken) {
   const question = createResource(() => fetchQuestion(linkToken));
-  const answering = new Answering(async (body) =>
-    post("/campaign/consultations/{consultation_id}/answers", { ...(await authorise(linkToken)), body }),
-  );
+  const answering = new Answering(async (body) => {
+    const { path } = await authorise(linkToken);
+    // An access token may expire while the answer waits to be repeated.
+    const token = async () => (await authorise(linkToken)).token;
+    return post("/campaign/consultations/{consultation_id}/answers", { path, token, body });
+  });
   return () =>
     renderResource(question, (value) => (typeof value === "string" ? renderEnding(value) : answering.page(value)));
 }

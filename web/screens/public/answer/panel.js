@@ -8,25 +8,18 @@ import { t } from "../../../texts/public/index.js";
 import { Form } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { card, page } from "../../../ui/layout.js";
-import { rerender } from "../../../ui/render.js";
 import { renderEnding } from "./ending.js";
 
 const GRADED = /** @type {const} */ (["voice_matters", "influence_local", "influence_regional", "influence_national"]);
 const GRADES = ["1", "2", "3", "4", "5"].map((grade) => ({ value: grade, label: grade }));
-
-let hasParticipated = false;
 
 /** @param {Fields} fields */
 function renderQuestions(fields) {
   const graded = (/** @type {(typeof GRADED)[number] | "rewarding"} */ name) =>
     fields.choices(name, t(`answer.panel.${name}`), GRADES, { hint: t("answer.panel.scale") });
   const yesOrNo = /** @type {const} */ (["yes", "no"]).map((value) => ({ value, label: t(`answer.panel.${value}`) }));
-  const onChange = (/** @type {string} */ value) => {
-    hasParticipated = value === "yes";
-    rerender();
-  };
-  return html`${fields.choices("participated", t("answer.panel.participated"), yesOrNo, { onChange })}
-    ${hasParticipated ? graded("rewarding") : nothing} ${GRADED.map(graded)}`;
+  return html`${fields.choices("participated", t("answer.panel.participated"), yesOrNo)}
+    ${fields.values.text("participated") === "yes" ? graded("rewarding") : nothing} ${GRADED.map(graded)}`;
 }
 
 /**

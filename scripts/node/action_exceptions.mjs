@@ -3,6 +3,7 @@
 /** The actions that may write more than once to one service. */
 export const MAY_WRITE_TWICE = {
   "screens/members/import/upload:uploadForm": "A file is uploaded in parts, and changes nothing until it is applied.",
+  "screens/me/sign_ins:createPasskeysCard": "The device must sign the server's challenge between the two requests.",
 };
 
 /** The places whose writes belong to no action. */

@@ -32,10 +32,10 @@ function formatAddressError({ code }) {
   return undefined;
 }
 
-/** @param {string} email */
-async function requestCode(email) {
+/** @param {Membership["NewAddressRequest"]} body */
+async function requestCode(body) {
   try {
-    await post("/membership/me/address", { body: { email } });
+    await post("/membership/me/address", { body });
   } catch (error) {
     const hasAskedTooOften = error instanceof ServiceUnavailableError && error.isRateLimited;
     // No field is named `limit`, so the form shows this message at its top.
@@ -131,9 +131,10 @@ export async function changeEmailAddress(session, me, bouncedEmail) {
         ? fields.input("email", t("me.email"), { ...emailOptions, hint: t("me.flagged_hint"), value: bouncedEmail })
         : fields.input("email", t("me.new_address"), { ...emailOptions, hint: t("me.address_hint") }),
     formatError: formatAddressError,
-    async save(values) {
+    // If the member corrects the address, the new one gets a code of its own.
+    async change(values) {
       const email = values.text("email");
-      await requestCode(email);
+      await requestCode({ email, retry_id: values.id });
       sentTo = email;
     },
   });

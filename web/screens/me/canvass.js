@@ -20,14 +20,14 @@ const formatCanvassError = ({ code }) => (code === "not_found" ? t("refusal.canv
 async function join({ link_id }) {
   let obstacle = "";
   await runMutation(async () => {
-    const [{ enterCanvass }, { fetchLink }] = await Promise.all([
+    const [entry, { fetchLink }] = await Promise.all([
       import("../../canvass/entry.js"),
       import("../../canvass/link.js"),
     ]);
     const [, last] = await fetchLink();
     const open = (/** @type {string} */ device_id) =>
       post("/access/me/canvasses/join", { body: { link_id, device_id } });
-    obstacle = (await enterCanvass(open, last)).text;
+    obstacle = (await entry.enterCanvass(open, last)).text;
   }, formatCanvassError);
   if (obstacle) showErrorToast(obstacle);
 }

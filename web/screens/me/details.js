@@ -13,16 +13,17 @@
 /** @import { Session } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
 import { get, patch } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { backgroundFacts, readBackgroundFields, renderBackgroundFields } from "../../features/members/background.js";
 import { knownLanguage, languageField } from "../../features/members/languages.js";
 import { addressLines, countryField } from "../../features/members/postal_address.js";
-import { checkedInStoredOrder, Vocabulary } from "../../features/members/vocabulary.js";
+import { Vocabulary } from "../../features/members/vocabulary.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
 import { ValidationError } from "../../ui/errors.js";
-import { diffValues, openFormDialog } from "../../ui/form.js";
+import { openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { button, card, descriptionList } from "../../ui/layout.js";
 import { noticeLink } from "../../ui/privacy_notice.js";
@@ -38,17 +39,34 @@ import { TransferOffer } from "./transfer.js";
 
 const backgroundTitle = () => t(isInUse("union") ? "background.change" : "background.change_without_union");
 
-/** @param {Changes} body */
-const patchMe = (body) => patch("/membership/me", { body });
+/**
+ * A list of words is sent with the list that it replaces, so that the server keeps what others have added or removed.
+ *
+ * @param {Changes} changes
+ * @param {Changes} replaced
+ */
+const patchMe = (changes, replaced) =>
+  patch("/membership/me", {
+    body: { ...changes, earlier_interests: replaced.interests, earlier_competences: replaced.competences },
+  });
 
 /**
- * @param {Changes} changes
- * @param {Changes} earlier What the changed fields were, for the undo.
+ * Saves the fields that the member has changed.
+ *
+ * @param {Values} values
+ * @param {(values: Values) => Changes} toBody
  */
-async function saveChanges(changes, earlier) {
+async function saveChanges(values, toBody) {
+  const { changes, earlier, replaced } = values.diff(toBody);
   if (!Object.keys(changes).length) return;
-  await patchMe(changes);
-  return { successMessage: t("me.saved"), undo: () => patchMe(earlier) };
+  await patchMe(changes, replaced);
+  const { interests, competences } = toBody(values);
+  const undo = () =>
+    patchMe(earlier, {
+      interests: earlier.interests && interests,
+      competences: earlier.competences && competences,
+    });
+  return { successMessage: t("me.saved"), undo: Object.keys(earlier).length ? undo : undefined };
 }
 
 /**
@@ -75,7 +93,7 @@ const contactDetailsOf = (me) => ({
  * @param {Vocabulary} vocabulary
  */
 function renderContactFields(fields, saved, vocabulary) {
-  const optional = { isOptional: true, maxLength: 200 };
+  const optional = { isOptional: true };
   const phoneOptions = {
     ...optional,
     value: saved.phone,
@@ -106,19 +124,17 @@ function renderContactFields(fields, saved, vocabulary) {
 
 /**
  * @param {Values} values
- * @param {ContactDetails} saved
  * @returns {ContactDetails}
  */
-const readContactDetails = (values, saved) => ({
+const readContactDetails = (values) => ({
   phone: values.optional("phone"),
   street: values.optional("street"),
   postal_code: values.optional("postal_code"),
   city: values.optional("city"),
   country: values.optional("country"),
   language: knownLanguage(values.optional("language")),
-  // `checkedInStoredOrder` puts the checked words in their saved order, since another order would look like a change.
-  interests: checkedInStoredOrder(saved.interests, values.all("interests")),
-  competences: checkedInStoredOrder(saved.competences, values.all("competences")),
+  interests: values.all("interests"),
+  competences: values.all("competences"),
 });
 
 /**
@@ -130,13 +146,13 @@ function changeContactDetails(me, vocabulary, transferOffer) {
   const saved = contactDetailsOf(me);
   return openFormDialog({
     title: t("me.change_details"),
+    limits: limits.MePatch,
     fields: (fields) => renderContactFields(fields, saved, vocabulary),
     // "person_registered" means that the change would make the member a duplicate of another record.
     formatError: ({ code }) => (code === "person_registered" ? t("me.duplicate") : undefined),
-    async save(values) {
-      const { changes, earlier } = diffValues(saved, readContactDetails(values, saved));
-      const result = await saveChanges(changes, earlier);
-      transferOffer.showIfMoved(me, changes);
+    async change(values) {
+      const result = await saveChanges(values, readContactDetails);
+      transferOffer.showIfMoved(me, { city: values.optional("city") });
       return result;
     },
   });
@@ -163,10 +179,9 @@ const changeBackground = (me) =>
       const backgroundFields = renderBackgroundFields(fields, me, t("background.own_consent"));
       return html`<p>${t("background.about")}</p>${backgroundFields}${noticeLink()}`;
     },
-    async save(values) {
-      const { changes, earlier } = diffValues(me, readBackgroundFields(values, me));
+    async change(values) {
       try {
-        return await saveChanges(changes, earlier);
+        return await saveChanges(values, (typed) => readBackgroundFields(typed, me));
       } catch (error) {
         if (hasErrorCode(error, "too_young")) throw await buildTooYoungError(me.unit);
         throw error;

@@ -6,7 +6,7 @@ import { forgetSession } from "../../api/session.js";
 import { exportOwnData } from "../../features/members/rights.js";
 import { publicPaths } from "../../texts/programme.js";
 import { button, card, itemList } from "../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast } from "../../ui/mutation.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
 /** @param {Session} session */
@@ -16,7 +16,7 @@ function leaveParty({ roles }) {
     await post("/membership/me/leave", { body: {} });
     // The membership has ended, and with it every session, whether or not access answers.
     await forgetSession();
-    return navigateWithToast(publicPaths.meet, t("me.left"));
+    return { successMessage: t("me.left"), goTo: publicPaths.meet };
   };
   return confirmAndMutate({ title: t("me.leave_title"), message, confirmLabel: t("me.leave") }, leave, ({ code }) => {
     if (code === "last_chair") return t("me.leave_last_chair");

@@ -3,7 +3,7 @@
 /** @import { IconName } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
 import { get, getAll, post } from "../../api/client.js";
-import { newId, ServiceUnavailableError } from "../../api/requests.js";
+import { limits } from "../../api/limits/campaign.js";
 import { topicOptions } from "../../features/topics.js";
 import { addDays, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -30,40 +30,22 @@ const ARENAS = [
 ];
 const INITIAL_ARENA_COUNT = 4;
 const MAX_DAYS_BACK = 14;
-const MAX_PER_DAY = 100;
+const MAX_PER_DAY = limits.OwnConversationRequest.count.max;
 const NO_CHOICE = { value: "", label: "–" };
 
-/**
- * The id of the last report, if it got no response. That report may have been saved, so the next form sends the same id,
- * and the service then counts it only once.
- * @type {string | null}
- */
-let unansweredId = null;
-
 /** @param {string} id */
-export function voidOwnReport(id) {
-  if (id === unansweredId) unansweredId = null;
-  return post("/campaign/me/conversations/{conversation_id}/void", { path: { conversation_id: id }, body: {} });
-}
+export const voidOwnReport = (id) =>
+  post("/campaign/me/conversations/{conversation_id}/void", { path: { conversation_id: id }, body: {} });
 
-/** @type {(id: string, day: string, values: Values) => Promise<{count: number}>} */
-async function sendReport(id, day, values) {
-  const body = {
-    id,
-    arena: /** @type {Arena} */ (values.text("arena")),
-    held_on: values.optional("held_on") ?? day,
-    count: values.number("count"),
-    topics: values.all("topics").filter(Boolean),
-    campaign_id: values.optional("campaign_id"),
-  };
-  unansweredId = null;
-  try {
-    return await post("/campaign/me/conversations", { body });
-  } catch (error) {
-    if (error instanceof ServiceUnavailableError) unansweredId = id;
-    throw error;
-  }
-}
+/** @type {(values: Values, day: string) => Campaign["OwnConversationRequest"]} */
+const readReport = (values, day) => ({
+  id: values.id,
+  arena: /** @type {Arena} */ (values.text("arena")),
+  held_on: values.optional("held_on") ?? day,
+  count: values.number("count"),
+  topics: values.all("topics").filter(Boolean),
+  campaign_id: values.optional("campaign_id"),
+});
 
 /** @param {Fields} fields */
 function renderCountField(fields) {
@@ -73,7 +55,7 @@ function renderCountField(fields) {
   const options = { isIconOnly: true, isRepeatable: true };
   return html`<div class="how-many">
     ${button(t("own_conversations.fewer"), () => addToCount(-1), { ...options, icon: "minus" })}
-    ${fields.input("count", t("own_conversations.how_many"), { type: "number", value: 1, min: 1, max: MAX_PER_DAY, errorMessage })}
+    ${fields.input("count", t("own_conversations.how_many"), { type: "number", value: 1, errorMessage })}
     ${button(t("own_conversations.more"), () => addToCount(1), { ...options, icon: "plus" })}
   </div>`;
 }
@@ -90,7 +72,6 @@ function renderOnlineFields(fields, campaigns) {
  * @param {string} unit The name of the unit that the report counts for.
  */
 function openReport(unit) {
-  const id = unansweredId ?? newId();
   const day = today();
   const topics = createStaticResource(async () => {
     const all = await getAll("/campaign/me/conversation-topics", {});
@@ -99,7 +80,6 @@ function openReport(unit) {
     );
   });
   const campaigns = createStaticResource(() => get("/campaign/me/campaigns", {}));
-  let isOnline = false;
   /** Whether the member has asked for all the arenas, and for the choice of a day. */
   let showsAll = false;
 
@@ -109,12 +89,8 @@ function openReport(unit) {
       value,
       label: html`${icon(name)}${t(`own_conversations.arena.${value}`)}`,
     }));
-    const onChange = (/** @type {string} */ arena) => {
-      isOnline = arena === "online";
-      rerender();
-    };
     return html`<div class="tiles">
-      ${fields.choices("arena", t("own_conversations.where"), choices, { value: "own_network", onChange })}</div>`;
+      ${fields.choices("arena", t("own_conversations.where"), choices, { value: "own_network" })}</div>`;
   }
 
   /** @param {Fields} fields */
@@ -133,16 +109,16 @@ function openReport(unit) {
   return openFormDialog({
     title: t("own_conversations.report"),
     submitLabel: t("own_conversations.send"),
-    formatError: ({ code }) => (code === "id_in_use" ? t("form.already_saved") : undefined),
+    limits: limits.OwnConversationRequest,
     // The topics' field does not wait for its choices, since the button below it must not move under a finger.
     fields: (fields) => html`${renderArenaField(fields)}
-      ${isOnline ? renderOnlineFields(fields, campaigns.value?.items ?? []) : nothing}
+      ${fields.values.text("arena") === "online" ? renderOnlineFields(fields, campaigns.value?.items ?? []) : nothing}
       ${renderCountField(fields)}
       ${fields.select("topics", t("own_conversations.topic"), [NO_CHOICE, ...(topics.value ?? [])], topicFieldOptions)}
       ${renderDayField(fields)}`,
     async save(values) {
-      const { count } = await sendReport(id, day, values);
-      return { successMessage: t("own_conversations.reported", { count, unit }), undo: () => voidOwnReport(id) };
+      const { count } = await post("/campaign/me/conversations", { body: readReport(values, day) });
+      return { successMessage: t("own_conversations.reported", { count, unit }), undo: () => voidOwnReport(values.id) };
     },
   });
 }

@@ -145,4 +145,4 @@ def _target(key: str, year: int, unit: str, target: float) -> Request:
 
 def _division(key: str, year: int, unit: str, parts: Mapping[str, int]) -> Request:
     body = {"parts": [{"unit": code, "target": target} for code, target in parts.items()]}
-    return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", body, "PUT")
+    return Request("metrics", f"/targets/{key}/{year}/{unit}/break-down", body, "PATCH")

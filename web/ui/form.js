@@ -31,6 +31,7 @@ import { forgetEarlierNote, showErrorToast } from "./toast.js";
  * @property {string | (() => string)} [submitLabel] The button's text, or a function if the text follows a choice in the form.
  * @property {string} [cancelLabel] The text of the button that closes the dialog, where "Cancel" would be ambiguous.
  * @property {Content} [secondary] Another button, beside the one that saves.
+ * @property {boolean} [rendersOwnButtons] Whether `fields` renders the button that saves, for example above a long table.
  * @property {ErrorFormatter} [formatError]
  */
 /** @typedef {Presentation & Actions} FormOptions */
@@ -69,15 +70,15 @@ export class Form {
     this.#state.beginRendering();
     const fields = this.options.fields(this.#fields);
     const { submitLabel = t("action.save"), cancelLabel = t("action.cancel") } = this.options;
+    const buttons = html`<div class="buttons">
+      <button class="ds-button" aria-busy=${this.#isBusy}>${typeof submitLabel === "string" ? submitLabel : submitLabel()}</button>
+      ${this.options.secondary}
+      ${close ? button(cancelLabel, () => close()) : nothing}
+    </div>`;
     return html`
       <form class="stack" novalidate ?data-unsaved=${this.#submission.hasUnsentInput}
         @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
-        ${this.#renderSummary()} ${fields}
-        <div class="buttons">
-          <button class="ds-button" aria-busy=${this.#isBusy}>${typeof submitLabel === "string" ? submitLabel : submitLabel()}</button>
-          ${this.options.secondary}
-          ${close ? button(cancelLabel, () => close()) : nothing}
-        </div>
+        ${this.#renderSummary()} ${fields} ${this.options.rendersOwnButtons ? nothing : buttons}
       </form>`;
   }
 

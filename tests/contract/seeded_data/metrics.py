@@ -70,7 +70,7 @@ EXAMPLES = {
     "metrics POST /targets/{key}/{year}/{unit}/break-down": Example(
         _break_down, path={"unit": lambda seeded: seeded.branch}, replay="harmless"
     ),
-    "metrics PUT /targets/{key}/{year}/{unit}/break-down": Example(
+    "metrics PATCH /targets/{key}/{year}/{unit}/break-down": Example(
         lambda seeded: {
             "parts": [{"unit": seeded.home, "target": 5}],
             "force": True,

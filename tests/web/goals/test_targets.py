@@ -22,7 +22,9 @@ def district_target(embedded: System) -> Iterator[None]:
     path = f"/targets/members_recruited/{YEAR}/{DISTRICT}"
     ok(embedded.call("PUT", "metrics", path, {"target": 100, "force": True}))
     yield
-    ok(embedded.call("PUT", "metrics", f"{path}/break-down", {"parts": []}))
+    children = ok(embedded.call("GET", "metrics", f"{path}/break-down"))["children"]
+    parts = [{"unit": child["unit"], "target": None} for child in children]
+    ok(embedded.call("PATCH", "metrics", f"{path}/break-down", {"parts": parts}))
     ok(embedded.call("DELETE", "metrics", path))
 
 
@@ -171,3 +173,27 @@ def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded:
     expect(row_with(page, mark)).to_have_count(0)
     follow(page, "Utgångslägen och tidigare ändringar")
     expect(page.get_by_text("Mål: 23")).to_be_visible()
+
+
+@pytest.mark.usefixtures("district_target")
+def test_old_breakdown_keeps_the_parts_that_were_saved_since(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit=DISTRICT)
+    page.goto("/goals/targets?goal=members_recruited")
+    path = f"/targets/members_recruited/{YEAR}/{DISTRICT}/break-down"
+
+    def save_elsewhere(unit: str, target: int) -> None:
+        ok(embedded.call("PATCH", "metrics", path, {"parts": [{"unit": unit, "target": target}]}))
+
+    part_of(page, "Ronneby").fill("30")
+    save_elsewhere("1080", 20)
+    click(page, "Spara")
+    expect(part_of(page, "Karlskrona")).to_have_value("20")
+
+    part_of(page, "Karlskrona").fill("25")
+    save_elsewhere("1080", 17)
+    click(page, "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Någon annan har just ändrat")
+    expect(row_with(page, "Karlskrona").first).to_contain_text("17")
+    expect(part_of(page, "Karlskrona")).to_have_value("25")
+    click(page, "Spara")
+    expect(row_of(page, "Ändringar", "Karlskrona").first).to_contain_text("från 17 till 25")

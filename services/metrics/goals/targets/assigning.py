@@ -7,11 +7,13 @@ A unit's *assigned* target comes from the unit above it, and must fit within tha
 from datetime import date
 
 from infra.core.errors import Conflict
-from infra.validation.schema import UNSET
+from infra.domain.stale_values import check_not_stale
+from infra.validation.schema import UNSET, provided_fields
 from services.metrics.goals.programme import GOALS, Goal
 from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets import schemas, use_cases
 from services.metrics.goals.targets.carry_over import ASSIGNED, LOCAL
+from services.metrics.goals.targets.models import Baseline
 
 
 def give_target(
@@ -44,6 +46,7 @@ def change_targets(
     """
     for index, change in enumerate(body.goals):
         goal = GOALS[change.key]
+        _check_goal_not_stale(reader, goal, unit, change, f"goals.{index}")
         target_fields = (
             ("target", change.target, ASSIGNED),
             ("local_target", change.local_target, LOCAL),
@@ -61,6 +64,25 @@ def change_targets(
             use_cases.check_value(goal, change.baseline.value, f"goals.{index}.baseline.value")
             use_cases.set_baseline(reader.session, goal, unit, change.baseline, author=author)
         reader.session.flush()
+
+
+def _check_goal_not_stale(
+    reader: GoalReader, goal: Goal, unit: str, change: schemas.GoalChange, path: str
+) -> None:
+    sets_nothing = provided_fields(change).keys() <= {"key", "earlier"}
+    if change.earlier is None or sets_nothing:
+        return
+    use_cases.lock_targets(reader.session)
+    targets = reader.targets([unit], goal)
+    row = reader.session.get(Baseline, (goal.key, unit))
+    stored = schemas.GoalSettings(
+        target=targets.assigned_target(goal, unit),
+        local_target=targets.local_target(goal, unit),
+        baseline=schemas.BaselineRequest(value=row.value, source=row.source) if row else None,
+    )
+    for name, value in vars(stored).items():
+        earlier = getattr(change.earlier, name)
+        check_not_stale(f"{path}.{name}", stored=value, earlier=earlier, new=getattr(change, name))
 
 
 def withdraw_target(

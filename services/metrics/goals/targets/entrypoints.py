@@ -120,11 +120,11 @@ class TargetEntrypoints(Service):
         reader = _year_reader(session, tree, year)
         return breakdown.break_target_down(reader, goal, unit, body, author=self._author())
 
-    @http("PUT", f"{TARGET_URL}/break-down", "metrics:targets", needs_recent_passkey=False)
+    @http("PATCH", f"{TARGET_URL}/break-down", "metrics:targets", needs_recent_passkey=False)
     def set_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:
-        """Replace the targets of all of a unit's child units with the given values."""
+        """Change the targets of some of a unit's child units. If one is refused, none is stored."""
         goal = get_goal(key)
         return breakdown.set_parts(
             _year_reader(session, tree, year), goal, unit, body, author=self._author()

@@ -70,13 +70,25 @@ class BreakDownRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class PartChange:
+    """A child unit's new target, or null for none.
+
+    It is refused if the stored target is neither this nor `earlier`, which the caller has read.
+    """
+
+    unit: UnitCode
+    target: Amount | None
+    earlier: Amount | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
 class PartsRequest:
-    """The targets of all child units. A unit that is left out gets none.
+    """New targets for some child units. A unit that is left out keeps its target.
 
     `force` allows targets that add up to more than the unit's own.
     """
 
-    parts: Annotated[list[PartRequest], Length(max=MAX_PARTS)]
+    parts: Annotated[list[PartChange], Length(max=MAX_PARTS)]
     force: bool = False
 
 
@@ -96,13 +108,19 @@ class BaselineRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class GoalChange:
-    """New values for one goal. Null withdraws a value, and a field that is left out keeps it."""
-
-    key: Annotated[str, ChoiceField(*GOALS)]
+class GoalSettings:
     target: Amount | None = UNSET
     local_target: Amount | None = UNSET
     baseline: BaselineRequest | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoalChange(GoalSettings):
+    """New values for one goal. Null withdraws a value, and a field that is left out keeps it."""
+
+    key: Annotated[str, ChoiceField(*GOALS)]
+    earlier: GoalSettings | None = None
+    """The values as the caller read them. One that has changed since then is not replaced."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,6 +1,6 @@
 """Sets units' targets and baselines (starting values) for goals, and records every change."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from sqlalchemy import select
@@ -12,6 +12,7 @@ from infra.localisation import clock
 from infra.programme.counters import SHARES
 from infra.programme.goal_checks import MAX_TARGET
 from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
+from services.metrics.counting.unit_merges import MergedUnit
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.carry_over import latest_targets
@@ -61,6 +62,7 @@ def set_targets(
     rows_by_unit = {target.unit: target for target in session.scalars(query)}
     earlier_years = latest_targets(session, [goal], values, year, only_earlier=True)
     carried_values = {key: target.value for key, target in earlier_years.items()}
+    merges = session.scalars(select(MergedUnit).where(MergedUnit.successor.in_(values))).all()
     for unit, value in values.items():
         row = rows_by_unit.get(unit)
         carried_value = carried_values.get((goal.key, unit, local))
@@ -69,7 +71,7 @@ def set_targets(
         if is_withdrawal and carried_value is None:
             if row is not None:
                 session.delete(row)
-        else:
+        elif row is None or row.value != value or _is_from_before_merge(row, merges):
             row = row or Target(goal=goal.key, year=year, unit=unit, local=local)
             _store_target(session, row, value, author, now)
         if value == replaced_value:
@@ -87,6 +89,13 @@ def set_targets(
         )
         session.add(change)
     _invalidate_scoreboards_if_changed(session)
+
+
+def _is_from_before_merge(target: Target, merges: Sequence[MergedUnit]) -> bool:
+    """Whether setting the same number again is a change: it then covers the merged units too."""
+    return any(
+        merge.successor == target.unit and target.set_at <= merge.merged_at for merge in merges
+    )
 
 
 def _store_target(

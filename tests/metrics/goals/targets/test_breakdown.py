@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid
 from infra.database import Database
 from infra.programme.tree import Node, Tree
+from infra.validation.schema import UNSET
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal
 from services.metrics.goals.scoreboard import GoalReader
@@ -20,6 +21,7 @@ from services.metrics.goals.targets.schemas import (
     BreakDownRequest,
     ChangesQuery,
     GoalChange,
+    PartChange,
     PartRequest,
     PartsRequest,
     TargetRequest,
@@ -135,8 +137,14 @@ def parts_of(*pairs: tuple[str, float]) -> list[PartRequest]:
     return [PartRequest(unit=unit, target=target) for unit, target in pairs]
 
 
-def save_parts(database: Database, *pairs: tuple[str, float], force: bool = False) -> float | None:
-    request = PartsRequest(parts=parts_of(*pairs), force=force)
+def save_parts(
+    database: Database, *pairs: tuple[str, float | None], force: bool = False, **earlier: float
+) -> float | None:
+    parts = [
+        PartChange(unit=unit, target=target, earlier=earlier.get(unit, UNSET))
+        for unit, target in pairs
+    ]
+    request = PartsRequest(parts=parts, force=force)
     with database.transaction() as session:
         return set_parts(reader(session), RECRUITED, "SE", request, author="bo").remainder
 
@@ -149,11 +157,25 @@ def test_fixed_part_is_kept_and_rest_is_divided(session: Session) -> None:
     assert result.remainder == 0
 
 
-def test_parts_replace_all_child_targets(any_database: Database) -> None:
-    break_down(any_database, "SE", "even")
+def test_parts_change_only_the_units_that_they_name(any_database: Database) -> None:
     assert save_parts(any_database, ("north", 7_000), ("south", 2_000)) == 1_000
-    assert save_parts(any_database, ("north", 10_001), force=True) == -1
-    assert save_parts(any_database) == 10_000
+    assert save_parts(any_database, ("west", 400)) == 600
+    with pytest.raises(Conflict):
+        save_parts(any_database, ("west", 1_001))
+    assert save_parts(any_database, ("west", 1_001), force=True) == -1
+    assert save_parts(any_database, ("north", None), ("closed", None)) == 6_999
+
+
+def test_part_that_somebody_else_has_changed_is_not_overwritten(database: Database) -> None:
+    save_parts(database, ("north", 33))
+    for _ in range(2):
+        save_parts(database, ("north", 20), north=33)
+
+    with pytest.raises(Conflict) as refused:
+        save_parts(database, ("south", 5), ("north", 17), north=33)
+
+    assert refused.value.code == "stale_revision"
+    assert remainder(database, "SE") == 10_000 - 20
 
 
 @pytest.mark.parametrize(

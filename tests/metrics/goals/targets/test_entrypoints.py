@@ -164,3 +164,13 @@ def test_breakdown_by_branch_lists_all_branches_in_subtree(client: Client) -> No
     assert {level: len(units) for level, units in result.items()} == {"district": 26, "branch": 290}
     below = client.get(path.format("branch") + "&unit=skane").json()
     assert len(below["children"]) == 33
+
+
+@pytest.mark.parametrize("name", ["target", "local_target", "baseline"])
+def test_value_that_somebody_else_has_changed_is_not_overwritten(client: Client, name: str) -> None:
+    def save(amount: int) -> int:
+        value = {"value": amount, "source": "Årsmötet"} if name == "baseline" else amount
+        goals = [{"key": "conversations", name: value, "earlier": {name: None}}]
+        return client.request("PATCH", "/targets/2036/0763", {"goals": goals}).status_code
+
+    assert [save(20), save(20), save(17)] == [200, 200, 409]

@@ -20,7 +20,7 @@ from services.metrics.goals.targets.queries import (
     has_targets,
     year_to_set_targets,
 )
-from services.metrics.goals.targets.schemas import PartRequest, PartsRequest
+from services.metrics.goals.targets.schemas import PartChange, PartsRequest
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.years import default_year, has_last_report
 from tests.metrics.factories import (
@@ -131,16 +131,16 @@ def test_history_records_confirming_and_withdrawing_a_carried_target(metrics: Me
     assert set(changes) == {("north", None, 60), ("south", 40, None)}
 
 
-@pytest.mark.parametrize("parts", [{"north": 60, "south": 40}, {"north": 60}])
+@pytest.mark.parametrize("parts", [{"north": 60, "south": 40}, {"north": 60, "south": None}])
 def test_saving_a_breakdown_confirms_or_ends_each_carried_part(
-    metrics: Metrics, parts: dict[str, int]
+    metrics: Metrics, parts: dict[str, int | None]
 ) -> None:
     give(metrics, RECRUITED, 2026, "north", 60)
     give(metrics, RECRUITED, 2026, "south", 40)
-    request = PartsRequest(parts=[PartRequest(unit=u, target=n) for u, n in parts.items()])
+    request = PartsRequest(parts=[PartChange(unit=u, target=n) for u, n in parts.items()])
     with metrics.database.transaction() as session:
         saved = set_parts(reader_on(session, NEW_YEAR), GOALS[RECRUITED], "SE", request, author="a")
-    assert {child.unit: child.target for child in saved.children} == {"south": None} | parts
+    assert {child.unit: child.target for child in saved.children} == parts
     assert not any(child.carried_from for child in saved.children)
 
 

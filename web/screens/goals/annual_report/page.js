@@ -45,7 +45,7 @@ async function printReport({ unit, year }, { session }) {
   await runMutation(async () => {
     // The mail service keeps the checklist, because it is part of the officers' weekly e-mail. A user can only mark a
     // step as skipped. The service cannot see printing by itself, so for this step, it shows skipped as done.
-    await put("/mail/week/steps", { body: { unit, step: "print_report", is_skipped: true } });
+    await put("/mail/week/steps", { body: { unit, steps: ["print_report"], is_skipped: true } });
   });
 }
 

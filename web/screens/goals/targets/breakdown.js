@@ -13,22 +13,40 @@
  */
 
 /** @import { Content } from "../../../types.js" */
-/** @import { Basis, Breakdown, Child } from "./draft.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
+/** @import { Basis, Breakdown, Child, Draft, Path } from "./draft.js" */
 /** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
 import { get } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { ApiError, hasErrorCode } from "../../../api/requests.js";
 import { renderCarriedNote } from "../../../features/goals/goal_card.js";
 import { targetsUrl } from "../../../features/goals/target_links.js";
 import { compareTexts, formatNumber } from "../../../texts/formats.js";
-import { describeError } from "../../../ui/errors.js";
-import { html, nothing } from "../../../ui/html.js";
+import { describeError, ValidationError } from "../../../ui/errors.js";
+import { Form } from "../../../ui/form.js";
+import { html, live, nothing } from "../../../ui/html.js";
 import { button, card, emptyState, tag } from "../../../ui/layout.js";
-import { runMutation } from "../../../ui/mutation.js";
 import { rerender } from "../../../ui/render.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { Table } from "../../../ui/table.js";
 import { t } from "../texts/index.js";
-import { BREAKDOWN_ENDPOINT, Draft } from "./draft.js";
+import {
+  BREAKDOWN_ENDPOINT,
+  EMPTY_DRAFT,
+  fetchProposal,
+  isChanged,
+  isValid,
+  remainderOf,
+  saveDraft,
+  targetOf,
+  textOf,
+} from "./draft.js";
+
+/**
+ * The form's state that holds the draft.
+ * @typedef {{readonly value: Draft, set: (draft: Draft) => void}} DraftState
+ */
+/** @typedef {Child & {draft: DraftState}} Row */
 
 const BASES = /** @type {const} */ (["members", "population", "even"]);
 
@@ -51,22 +69,17 @@ function renderTarget(target, carriedFrom) {
   return html`${formatOrBlank(target)}${renderCarriedNote(carriedFrom)}`;
 }
 
-/**
- * @param {Draft} draft
- * @param {Child} child
- */
-function renderPartField(draft, child) {
+/** @param {Row} child */
+function renderPartField(child) {
+  const draft = child.draft.value;
   /** @param {Event & {target: HTMLInputElement}} event */
-  function onInput(event) {
-    draft.typed.set(child.unit, event.target.value);
-    rerender();
-  }
-  const isInvalid = Number.isNaN(draft.targetOf(child));
+  const onInput = ({ target }) => child.draft.set({ ...draft, typed: { ...draft.typed, [child.unit]: target.value } });
+  const isInvalid = Number.isNaN(targetOf(draft, child));
   let note = "";
   if (isInvalid) note = t("targets.whole_number");
-  else if (draft.typed.has(child.unit)) note = t("targets.by_hand");
+  else if (child.unit in draft.typed) note = t("targets.by_hand");
   return html`<input class="ds-input part" inputmode="numeric" autocomplete="off" aria-invalid=${isInvalid}
-      aria-label="${t("targets.target")}: ${child.name}" .value=${draft.textOf(child)} @input=${onInput}>
+      aria-label="${t("targets.target")}: ${child.name}" .value=${live(textOf(draft, child))} @input=${onInput}>
     ${note ? html`<small class="detail">${note}</small>` : nothing}`;
 }
 
@@ -81,10 +94,9 @@ function renderChildLink(year, child) {
 
 /**
  * @param {number} year
- * @param {Draft} draft
- * @returns {Table<Child>}
+ * @returns {Table<Row>}
  */
-const createChildTable = (year, draft) =>
+const createChildTable = (year) =>
   new Table({
     label: t("targets.breakdown"),
     key: (child) => child.unit,
@@ -99,7 +111,7 @@ const createChildTable = (year, draft) =>
         isNumber: true,
       },
       { label: t("targets.stored"), cell: (child) => renderTarget(child.target, child.carried_from), isNumber: true },
-      { label: t("targets.target"), cell: (child) => renderPartField(draft, child), isNumber: true },
+      { label: t("targets.target"), cell: renderPartField, isNumber: true },
     ],
   });
 
@@ -118,10 +130,10 @@ function describeStoredBreakdown({ children, remainder }) {
  * @param {Breakdown} stored
  */
 function renderDraftNotes(draft, { children }) {
-  const basisNote = draft.basis ? t(`targets.preview.${draft.basis}`) : nothing;
+  const basisNote = draft.proposal ? t(`targets.preview.${draft.proposal.basis}`) : nothing;
   // A child that has divided its stored part among its own children must divide it again once the part has changed.
   const divideAgainNote = children.some(hasStoredPart) ? t("targets.redone") : nothing;
-  const zeroCount = children.filter((child) => draft.targetOf(child) === 0).length;
+  const zeroCount = children.filter((child) => targetOf(draft, child) === 0).length;
   const zeroWarning = zeroCount ? html`<b>${t("targets.zeros", { count: zeroCount })}</b>` : nothing;
   return html`${basisNote} ${t("targets.unsaved")}
     ${divideAgainNote}
@@ -180,20 +192,32 @@ function describeRefusal(error, basis) {
   return describeError(error);
 }
 
+/** @param {ApiError} error */
+function describeFailedSave({ code }) {
+  if (code === "stale_revision") return t("targets.parts_changed");
+  return code === "parts_exceed_target" ? t("targets.exceeds_with_newer") : undefined;
+}
+
 class BreakdownEditor {
   /**
-   * Why the last proposal or save was refused.
+   * Why the last proposal was refused.
    * @type {Content}
    */
   #problem = null;
+  /** Rises with each request for a proposal and with each discard, so that an outdated response can be ignored. */
+  #requestNumber = 0;
 
-  /**
-   * @param {UnitAndYear} unitAndYear
-   * @param {string} goalKey
-   */
-  constructor(unitAndYear, goalKey) {
-    this.draft = new Draft({ ...unitAndYear, key: goalKey });
-    this.table = createChildTable(unitAndYear.year, this.draft);
+  /** @param {Path} path */
+  constructor(path) {
+    this.path = path;
+    this.breakdown = createResource(() => get(BREAKDOWN_ENDPOINT, { path }));
+    this.table = createChildTable(path.year);
+    this.form = new Form({
+      fields: (fields) => this.breakdown.value && this.#renderFields(fields, this.breakdown.value),
+      change: (values, first) => this.#save(values, first),
+      formatError: describeFailedSave,
+      rendersOwnButtons: true,
+    });
   }
 
   /**
@@ -204,75 +228,101 @@ class BreakdownEditor {
     rerender();
   }
 
-  /** @param {Basis} basis */
-  async #propose(basis) {
-    if (!this.draft.isValid) return this.#setProblem(t("targets.invalid"));
+  /**
+   * @param {DraftState} draft
+   * @param {Basis} basis
+   */
+  async #propose(draft, basis) {
+    if (!isValid(draft.value)) return this.#setProblem(t("targets.invalid"));
+    const requestNumber = ++this.#requestNumber;
     try {
-      await this.draft.propose(basis);
+      const proposal = await fetchProposal(this.path, draft.value, basis);
+      if (requestNumber === this.#requestNumber) draft.set({ ...draft.value, proposal });
       this.#setProblem(null);
     } catch (error) {
       this.#setProblem(describeRefusal(error, basis));
     }
   }
 
-  #discard() {
-    this.draft.discard();
-    this.#setProblem(null);
+  /** @param {DraftState} draft */
+  #discard(draft) {
+    this.#requestNumber += 1;
+    this.#problem = null;
+    draft.set(EMPTY_DRAFT);
   }
 
-  /** @param {Breakdown} stored */
-  async #save(stored) {
-    if (!this.draft.isValid) return this.#setProblem(t("targets.invalid"));
-    if (this.draft.remainder(stored) < 0) return this.#setProblem(t("targets.exceeds"));
-    this.#setProblem(null);
-    await runMutation(async () => {
-      const undo = await this.draft.save(stored);
-      return { successMessage: t("targets.broken_down"), undo };
+  /** @type {(values: Values, first?: MutationResult) => Promise<MutationResult | void>} */
+  async #save(values, first) {
+    const stored = this.breakdown.value;
+    const draft = values.get("draft");
+    this.#requestNumber += 1;
+    this.#problem = null;
+    if (!stored) return;
+    if (!isValid(draft)) throw new ValidationError({ draft: t("targets.invalid") });
+    if (remainderOf(draft, stored) < 0) throw new ValidationError({ draft: t("targets.exceeds") });
+    return saveDraft(this.path, stored.children, values, first).catch(async (error) => {
+      // These parts fit the target, so somebody else has raised another part, or lowered the target.
+      if (hasErrorCode(error, "parts_exceed_target")) await this.breakdown.refetch();
+      throw error;
     });
   }
 
   /**
    * Renders the target, the remainder and the buttons, which stay in sight above a long table.
+   * @param {DraftState} draft
    * @param {Breakdown} stored
    */
-  #renderToolbar(stored) {
-    const { draft } = this;
-    const { basis } = draft;
-    const remainder = draft.remainder(stored);
+  #renderToolbar(draft, stored) {
+    const basis = draft.value.proposal?.basis;
+    const remainder = remainderOf(draft.value, stored);
     const targetText = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
+    const hasChanges = isChanged(draft.value);
     // Parts that were set for an earlier year can be saved unchanged, which confirms them for this year.
-    const canSave = draft.isChanged || stored.children.some((child) => child.carried_from);
-    return html`<div class="buttons list-actions chosen" ?data-unsaved=${draft.typed.size > 0}>
+    const canSave = hasChanges || stored.children.some((child) => child.carried_from);
+    return html`<div class="buttons list-actions chosen">
       <p role="status"><b>${targetText}</b> ${renderRemainderTag(remainder)}${renderCarriedNote(stored.carried_from)}</p>
-      ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(basis)) : nothing}
-      ${draft.isChanged ? button(t("targets.discard"), () => this.#discard(), { variant: "tertiary" }) : nothing}
-      ${canSave ? button(t("action.save"), () => this.#save(stored), { variant: "primary" }) : nothing}
+      ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(draft, basis)) : nothing}
+      ${hasChanges ? button(t("targets.discard"), () => this.#discard(draft), { variant: "tertiary" }) : nothing}
+      ${canSave ? html`<button class="ds-button">${t("action.save")}</button>` : nothing}
       ${this.#problem ? html`<p class="ds-validation-message problem" role="alert">${this.#problem}</p>` : nothing}
     </div>`;
   }
 
-  /** @param {Breakdown} stored */
-  #renderBasisButtons({ children }) {
+  /**
+   * @param {DraftState} draft
+   * @param {Breakdown} stored
+   */
+  #renderBasisButtons(draft, { children }) {
     // A proposal gives nothing to a child that has closed down, so that child needs no population.
     const arePopulationsKnown = children.every((child) => child.population || hasClosedDown(child));
     const bases = BASES.filter((basis) => basis !== "population" || arePopulationsKnown);
-    return bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(basis)));
+    return bases.map((basis) => button(t(`targets.by.${basis}`), () => this.#propose(draft, basis)));
   }
 
   /**
+   * @param {Fields} fields
    * @param {Breakdown} stored
-   * @param {number} members
    */
-  render(stored, members) {
-    if (!stored.children.length) return emptyState(t("units.none"));
-    if (stored.target === null) return emptyState(t("targets.nothing_to_divide"));
-    const explanation = this.draft.isChanged ? renderDraftNotes(this.draft, stored) : describeStoredBreakdown(stored);
-    const childrenByName = [...stored.children].sort((a, b) => compareTexts(a.name, b.name));
+  #renderFields(fields, stored) {
+    const draft = fields.state("draft", EMPTY_DRAFT);
+    const explanation = isChanged(draft.value)
+      ? renderDraftNotes(draft.value, stored)
+      : describeStoredBreakdown(stored);
+    const rows = stored.children.map((child) => ({ ...child, draft }));
+    rows.sort((a, b) => compareTexts(a.name, b.name));
     return html`
-      ${renderDirectMembersNote(stored, members)}
-      <div class="buttons">${this.#renderBasisButtons(stored)}</div>
+      <div class="buttons">${this.#renderBasisButtons(draft, stored)}</div>
       <p aria-live="polite">${explanation}</p>
-      ${this.#renderToolbar(stored)}${this.table.render(childrenByName)}`;
+      ${this.#renderToolbar(draft, stored)}${this.table.render(rows)}`;
+  }
+
+  /** @param {number} members */
+  render(members) {
+    return renderResource(this.breakdown, (stored) => {
+      if (!stored.children.length) return emptyState(t("units.none"));
+      if (stored.target === null) return emptyState(t("targets.nothing_to_divide"));
+      return html`${renderDirectMembersNote(stored, members)}${this.form.render()}`;
+    });
   }
 }
 
@@ -283,10 +333,6 @@ class BreakdownEditor {
  * @returns {(targets: Metrics["TargetsResponse"]) => Content}
  */
 export function createBreakdownCard(unitAndYear, goalKey) {
-  const editor = new BreakdownEditor(unitAndYear, goalKey);
-  const breakdown = createResource(() => get(BREAKDOWN_ENDPOINT, { path: editor.draft.path }));
-  return ({ register }) => {
-    const content = renderResource(breakdown, (stored) => editor.render(stored, register.members));
-    return card({}, html`${renderRegisterWarning(register)}${content}`);
-  };
+  const editor = new BreakdownEditor({ ...unitAndYear, key: goalKey });
+  return ({ register }) => card({}, html`${renderRegisterWarning(register)}${editor.render(register.members)}`);
 }

@@ -2,13 +2,13 @@
 
 /** @import { Values } from "../../../ui/fields.js" */
 /** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
 import { patch } from "../../../api/client.js";
 import { isShare } from "../../../features/goals/goal_card.js";
-import { diffValues } from "../../../ui/form.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Metrics["ListedTarget"]} Target */
-/** @typedef {Omit<Metrics["GoalChange"], "key">} Settings */
+/** @typedef {Metrics["GoalSettings"]} Settings */
 
 export const MAX_TARGET = 1_000_000_000;
 
@@ -55,25 +55,49 @@ export function ownBaseline({ baseline: value, baseline_source: source }) {
 }
 
 /**
- * Saves the values that differ from the stored ones in one request, so that either all are stored or none.
- * @param {UnitAndYear} path
- * @param {[Target, Settings][]} entered
+ * Whether the programme states the target, as a number that the officer adopts by saving it.
+ * @param {Target} goal
  */
-export async function saveGoals(path, entered) {
-  const edits = entered.map(([goal, settings]) => {
-    /** @type {Settings} */
-    const stored = { target: assignedTarget(goal), local_target: goal.local_target, baseline: ownBaseline(goal) };
-    const { changes, earlier } = diffValues(stored, settings);
-    // Saving a target that was carried over confirms it for this year, also if the number is the same.
-    if (goal.carried_from && settings.target !== undefined) changes.target = settings.target;
-    if (goal.local_carried_from && settings.local_target !== undefined) changes.local_target = settings.local_target;
-    return { key: /** @type {Metrics["GoalChange"]["key"]} */ (goal.key), changes, earlier };
-  });
-  /** @param {"changes" | "earlier"} side */
-  const send = (side, force = false) => {
-    const goals = edits.map((edit) => ({ key: edit.key, ...edit[side] }));
-    return patch("/metrics/targets/{year}/{unit}", { path, body: { goals, force } });
+export const isStatedByProgramme = (goal) => goal.target_from === "programme" && goal.divisible;
+
+/**
+ * Returns what a form changes in one goal, and the change that undoes it. The server refuses either if a value that it
+ * sets has changed since `earlier`.
+ * @param {Target} goal
+ * @param {Values} values
+ * @param {(values: Values, goal: Target) => Settings} readSettings
+ * @param {boolean} isFollowUp Whether the form has stored a version, which `goal` may not show.
+ */
+function describeChange(goal, values, readSettings, isFollowUp) {
+  const key = /** @type {Metrics["GoalChange"]["key"]} */ (goal.key);
+  const entered = readSettings(values, goal);
+  const { changes, earlier } = values.diff((version) => readSettings(version, goal));
+  const isAdopted = "target" in entered && isStatedByProgramme(goal);
+  if (isAdopted) earlier.target = null;
+  const undo = { key, ...earlier, earlier: entered };
+  if (isFollowUp) return { change: { key, ...changes }, undo };
+  // Saving a target that was carried over confirms it for this year, also if the number is the same.
+  if (goal.carried_from || isAdopted) changes.target = entered.target;
+  if (goal.local_carried_from) changes.local_target = entered.local_target;
+  const stored = { target: assignedTarget(goal), local_target: goal.local_target, ...earlier };
+  return { change: { key, ...changes, earlier: stored }, undo };
+}
+
+/**
+ * Saves what a form has changed in one request, so that either all is stored or nothing.
+ * @param {UnitAndYear} path
+ * @param {Target[]} goals
+ * @param {(values: Values, goal: Target) => Settings} readSettings
+ * @param {Values} values
+ * @param {MutationResult} [first]
+ */
+export async function saveGoals(path, goals, readSettings, values, first) {
+  const edits = goals.map((goal) => describeChange(goal, values, readSettings, Boolean(first)));
+  /** @param {"change" | "undo"} side */
+  const send = (side) => {
+    const body = { goals: edits.map((edit) => edit[side]), force: side === "undo" };
+    return patch("/metrics/targets/{year}/{unit}", { path, body });
   };
-  await send("changes");
-  return { successMessage: t("targets.saved"), undo: () => send("earlier", true) };
+  await send("change");
+  return { successMessage: t("targets.saved"), undo: () => send("undo") };
 }

@@ -9,7 +9,10 @@
  * the other children. The server stores nothing until the draft is saved.
  */
 
-import { post, put } from "../../../api/client.js";
+/** @import { Values } from "../../../ui/fields.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
+import { lookUp, patch } from "../../../api/client.js";
+import { t } from "../texts/index.js";
 import { MAX_TARGET } from "./changes.js";
 
 /**
@@ -24,15 +27,24 @@ import { MAX_TARGET } from "./changes.js";
  * How a proposal divides: in proportion to the children's "members" or "population", or into "even" parts.
  * @typedef {Metrics["BreakDownRequest"]["by"]} Basis
  */
+/**
+ * Parts by the child's unit code. Null means that the child has none.
+ * @typedef {Record<string, number | null | undefined>} Parts
+ */
+/**
+ * @typedef {object} Draft
+ * @property {Record<string, string>} typed What the officer has typed, by the child's unit code.
+ * @property {{basis: Basis, parts: Parts} | null} proposal
+ */
+/**
+ * The endpoint's parameters. `key` is the goal's key.
+ * @typedef {{key: string, year: number, unit: string}} Path
+ */
 
 export const BREAKDOWN_ENDPOINT = "/metrics/targets/{key}/{year}/{unit}/break-down";
 
-/**
- * Returns the parts as the API takes them, which is without the children that have none.
- * @param {{unit: string, target: number | null}[]} children
- */
-const toRequestParts = (children) =>
-  children.flatMap(({ unit, target }) => (target === null ? [] : [{ unit, target }]));
+/** @type {Draft} */
+export const EMPTY_DRAFT = { typed: {}, proposal: null };
 
 /**
  * Returns 1200 for "1 200", null for an empty text, and NaN for anything but a whole number within the limit.
@@ -45,104 +57,77 @@ function parseTarget(text) {
   return isValid ? Number(digits) : Number.NaN;
 }
 
-export class Draft {
-  /**
-   * What the officer has typed, by the child's unit code.
-   * @type {Map<string, string>}
-   */
-  typed = new Map();
-  /**
-   * The parts of the current proposal, by the child's unit code. Undefined if there is no proposal.
-   * @type {Map<string, number | null> | undefined}
-   */
-  #proposed;
-  /**
-   * The basis of the current proposal.
-   * @type {Basis | undefined}
-   */
-  basis;
-  /** Rises with each request for a proposal and with each discard, so that an outdated response can be ignored. */
-  #requestNumber = 0;
+/** @param {Draft} draft */
+export const isChanged = ({ typed, proposal }) => Object.keys(typed).length > 0 || proposal !== null;
 
-  /**
-   * @param {{key: string, year: number, unit: string}} path The endpoint's parameters. `key` is the goal's key.
-   */
-  constructor(path) {
-    this.path = path;
+/** @param {Draft} draft */
+export const isValid = ({ typed }) => !Object.values(typed).map(parseTarget).some(Number.isNaN);
+
+/**
+ * Returns the text of a child's field: what is typed, or else what is proposed, or else what is stored.
+ * @type {(draft: Draft, child: Child) => string}
+ */
+export const textOf = ({ typed, proposal }, { unit, target }) =>
+  typed[unit] ?? String((proposal ? proposal.parts[unit] : target) ?? "");
+
+/** @type {(draft: Draft, child: Child) => number | null} */
+export const targetOf = (draft, child) => parseTarget(textOf(draft, child));
+
+/**
+ * Returns how much of the target is left to divide, which is negative if the parts exceed it. An empty or invalid
+ * field counts as 0.
+ * @type {(draft: Draft, stored: Breakdown) => number}
+ */
+export function remainderOf(draft, { target, children }) {
+  const sumOfParts = children.reduce((sum, child) => sum + (targetOf(draft, child) || 0), 0);
+  return (target ?? 0) - sumOfParts;
+}
+
+/**
+ * The typed parts stay fixed, and a child whose field was emptied gets nothing. The draft must be valid.
+ * @type {(path: Path, draft: Draft, basis: Basis) => Promise<Draft["proposal"]>}
+ */
+export async function fetchProposal(path, { typed }, basis) {
+  const fixed = Object.entries(typed).map(([unit, text]) => ({ unit, target: parseTarget(text) || 0 }));
+  const { children } = await lookUp(BREAKDOWN_ENDPOINT, { path, body: { by: basis, fixed, preview: true } });
+  return { basis, parts: Object.fromEntries(children.map(({ unit, target }) => [unit, target])) };
+}
+
+/**
+ * @param {Path} path
+ * @param {Parts} wanted
+ * @param {Parts} earlier The server refuses to replace a part that is no longer this.
+ * @param {boolean} force Allows parts that add up to more than the target.
+ */
+function sendParts(path, wanted, earlier, force) {
+  const parts = Object.entries(wanted).map(([unit, target = null]) => ({ unit, target, earlier: earlier[unit] }));
+  return patch(BREAKDOWN_ENDPOINT, { path, body: { parts, force } });
+}
+
+/**
+ * Stores the parts that the officer has changed. The form's field "draft" must be valid.
+ * @param {Path} path
+ * @param {Child[]} children
+ * @param {Values} values
+ * @param {MutationResult} [first]
+ * @returns {Promise<MutationResult>}
+ */
+export async function saveDraft(path, children, values, first) {
+  /** @type {(version: Values) => Parts} */
+  const readParts = (version) =>
+    Object.fromEntries(children.map((child) => [child.unit, targetOf(version.get("draft"), child)]));
+  const shown = readParts(values);
+  const { changes, earlier } = values.diff(readParts);
+  // A proposal is a choice of every part. Saving a part that was set for an earlier year confirms it for this year.
+  const hasProposal = values.get("draft").proposal !== null;
+  for (const { unit, carried_from } of first ? [] : children) {
+    if (hasProposal || carried_from) changes[unit] = shown[unit];
   }
+  const stored = Object.fromEntries(children.map(({ unit, target }) => [unit, target]));
+  await sendParts(path, changes, first ? {} : stored, false);
 
-  get isChanged() {
-    return this.typed.size > 0 || this.basis !== undefined;
-  }
-
-  /** Callers must check this before they call `propose` or `save`. */
-  get isValid() {
-    const typedTargets = [...this.typed.values()].map(parseTarget);
-    return !typedTargets.some(Number.isNaN);
-  }
-
-  /**
-   * Returns the text of a child's field: what is typed, or else what is proposed, or else what is stored.
-   * @param {Child} child
-   */
-  textOf(child) {
-    const typedText = this.typed.get(child.unit);
-    if (typedText !== undefined) return typedText;
-    const target = this.#proposed ? this.#proposed.get(child.unit) : child.target;
-    return String(target ?? "");
-  }
-
-  /** @param {Child} child */
-  targetOf(child) {
-    return parseTarget(this.textOf(child));
-  }
-
-  /**
-   * Returns how much of the target is left to divide, which is negative if the parts exceed it. An empty or invalid
-   * field counts as 0.
-   * @param {Breakdown} stored
-   */
-  remainder({ target, children }) {
-    const sumOfParts = children.reduce((sum, child) => sum + (this.targetOf(child) || 0), 0);
-    return (target ?? 0) - sumOfParts;
-  }
-
-  /**
-   * Fetches a proposal. The typed parts stay fixed, and a child whose field was emptied gets nothing.
-   * @param {Basis} basis
-   */
-  async propose(basis) {
-    const requestNumber = ++this.#requestNumber;
-    const fixed = [...this.typed].map(([unit, text]) => ({ unit, target: parseTarget(text) || 0 }));
-    const proposal = await post(BREAKDOWN_ENDPOINT, { path: this.path, body: { by: basis, fixed, preview: true } });
-    if (requestNumber !== this.#requestNumber) return;
-    this.#proposed = new Map(proposal.children.map(({ unit, target }) => [unit, target]));
-    this.basis = basis;
-  }
-
-  discard() {
-    this.#requestNumber += 1;
-    this.typed.clear();
-    this.#proposed = undefined;
-    this.basis = undefined;
-  }
-
-  /**
-   * Stores the parts that the fields show, and returns the function that undoes that.
-   * @param {Breakdown} stored
-   */
-  async save({ children }) {
-    const { path } = this;
-    const parts = toRequestParts(children.map((child) => ({ unit: child.unit, target: this.targetOf(child) })));
-    await put(BREAKDOWN_ENDPOINT, { path, body: { parts, force: false } });
-    this.discard();
-
-    // A child that has closed down is not `open`. The server accepts it only while it still has a part, so if this save
-    // removed its part, the undo must leave it out.
-    const unitsWithPart = new Set(parts.map((part) => part.unit));
-    const restorable = children.filter((child) => child.open || unitsWithPart.has(child.unit));
-    const earlierParts = toRequestParts(restorable);
-    // `force` allows parts that add up to more than the target, as the earlier ones may have if the target was lowered.
-    return () => put(BREAKDOWN_ENDPOINT, { path, body: { parts: earlierParts, force: true } });
-  }
+  // The server accepts a child that has closed down only while it has a part, so the undo cannot give one back.
+  for (const { unit, open } of children) if (!open && shown[unit] === null) delete earlier[unit];
+  // The earlier parts may add up to more than the target, if that has been lowered.
+  return { successMessage: t("targets.broken_down"), undo: () => sendParts(path, earlier, shown, true) };
 }

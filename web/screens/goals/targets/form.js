@@ -35,7 +35,7 @@ import { createResource } from "../../../ui/resource.js";
 import { currentUrlWith } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { describeRemainder } from "./breakdown.js";
-import { assignedTarget, fromField, maxOf, saveGoals, toField } from "./changes.js";
+import { assignedTarget, fromField, isStatedByProgramme, maxOf, saveGoals, toField } from "./changes.js";
 import { renderOriginNote } from "./origin.js";
 
 /** @typedef {"target" | "local_target"} Column */
@@ -78,8 +78,7 @@ const fieldName = ({ key }, column) => (column === "target" ? key : `own-${key}`
  */
 function initialValue(goal, column) {
   if (column === "local_target") return goal.local_target;
-  const isStatedByProgramme = goal.target_from === "programme";
-  if (isStatedByProgramme && goal.divisible) return goal.target;
+  if (isStatedByProgramme(goal)) return goal.target;
   return assignedTarget(goal); // This is null for a default target.
 }
 
@@ -113,7 +112,7 @@ export class TargetForm {
     this.baselinesLink = button(t("targets.background"), baselinesUrl, { variant: "tertiary" });
     this.form = new Form({
       fields: (fields) => this.#renderTables(fields),
-      save: (values) => this.#save(values),
+      change: (values, first) => saveGoals(unitAndYear, this.#goals, this.#readSettings, values, first),
       secondary: this.baselinesLink,
       formatError: describeTooLargeTarget,
     });
@@ -134,21 +133,15 @@ export class TargetForm {
     return t(this.rights.hasLocal ? "targets.assigned" : "targets.target");
   }
 
-  /** @param {Values} values */
-  async #save(values) {
-    const editableColumns = this.columns.filter((column) => this.#isEditable(column));
-    /** @type {[Target, Settings][]} */
-    const entered = [];
-    for (const goal of this.#goals) {
-      /** @type {Settings} */
-      const settings = {};
-      for (const column of editableColumns) {
-        settings[column] = fromField(values, fieldName(goal, column), goal, initialValue(goal, column));
-      }
-      entered.push([goal, settings]);
+  /** @type {(values: Values, goal: Target) => Settings} */
+  #readSettings = (values, goal) => {
+    /** @type {Settings} */
+    const settings = {};
+    for (const column of this.columns.filter((column) => this.#isEditable(column))) {
+      settings[column] = fromField(values, fieldName(goal, column), goal, initialValue(goal, column));
     }
-    return saveGoals(this.unitAndYear, entered);
-  }
+    return settings;
+  };
 
   /**
    * @param {Target} goal

@@ -57,7 +57,7 @@ export default function targetsScreen(context) {
 
   const renderContent = goal
     ? createBreakdownCard(unitAndYear, goal)
-    : createBaselineCard(unitAndYear, rights.canAssign);
+    : createBaselineCard(unitAndYear, rights.canAssign, targets);
   const renderHistory = rights.isWithinReach ? createTargetHistoryCard(unitAndYear, goal) : () => nothing;
   const heading = {
     title: goal ? t("targets.break_down_title", { goal: goalName(goal) }) : t("targets.background"),

@@ -167,8 +167,12 @@ export default {
   "targets.divide_rest": "Adjust the others",
   "targets.divided": "Fully divided",
   "targets.edit": "Edit",
+  "targets.exceeds_with_newer":
+    "Somebody else has just changed the targets, so with yours the parts add up to too much. Nothing was saved. The table shows the new figures.",
   "targets.from.programme": "From the programme",
   "targets.heading": "Targets for {year}",
+  "targets.parts_changed":
+    "Somebody else has just changed one of these parts, so nothing was saved. Compare with “Saved target”, and save again.",
   "targets.year_without": "The programme has no target for this year, but you can set one.",
   "targets.exceeds": "The parts add up to more than the target. Lower one of them, or have the target raised.",
   "targets.first_wave": "The panel's first wave",

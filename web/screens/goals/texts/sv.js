@@ -166,8 +166,12 @@ export default {
   "targets.divide_rest": "Justera övriga",
   "targets.divided": "Allt är fördelat",
   "targets.edit": "Ändra",
+  "targets.exceeds_with_newer":
+    "Någon annan har just ändrat målen, så med dina blir delarna för stora. Inget sparades. Tabellen visar de nya siffrorna.",
   "targets.from.programme": "Från programmet",
   "targets.heading": "Mål för {year}",
+  "targets.parts_changed":
+    "Någon annan har just ändrat en av de här delarna, så inget sparades. Jämför med ”Sparat mål” och spara igen.",
   "targets.year_without": "Programmet har inget mål för det här året, men ni kan sätta ett.",
   "targets.exceeds": "Delarna är större än målet. Sänk någon av dem, eller få målet höjt.",
   "targets.first_wave": "Panelens första omgång",

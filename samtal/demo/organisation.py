@@ -70,7 +70,7 @@ def _set_branches(plan: Plan, client: Client) -> None:
 
 def _end_first_day(unit: str) -> Request:
     """Let the unit's chair see the goals, and not the checklist of a new installation."""
-    choice = {"unit": unit, "step": "first_day", "is_skipped": True}
+    choice = {"unit": unit, "steps": ["first_day"], "is_skipped": True}
     return Request("mail", "/week/steps", choice, "PUT")
 
 

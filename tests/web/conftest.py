@@ -171,7 +171,7 @@ def share_cookies(page: Page, simulated: Device) -> None:
 
 def end_first_day(system: System, unit: str) -> None:
     """Let the unit's chairs see the goals on their overview, and not the first day's checklist."""
-    choice = {"unit": unit, "step": "first_day", "is_skipped": True}
+    choice = {"unit": unit, "steps": ["first_day"], "is_skipped": True}
     ok(system.call("PUT", "mail", "/week/steps", choice))
 
 

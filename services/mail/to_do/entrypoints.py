@@ -37,7 +37,7 @@ class ToDoEntrypoints(MailBase):
         change_log_retention="short",
     )
     def skip_step(self, session: Session, tree: Tree, body: StepChoice) -> StepChoice:
-        """Skip a yearly step for this year or a step of the first day for good, or restore it."""
+        """Skip yearly steps for this year or steps of the first day for good, or restore them."""
         check_open_unit(tree, body.unit, KINDS)
         save_step_choice(session, body)
         return body

@@ -8,6 +8,7 @@ for good.
 from dataclasses import dataclass
 from typing import Annotated
 
+from marshmallow.validate import Length
 from sqlalchemy import ColumnElement, Text, and_, delete, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
@@ -23,6 +24,7 @@ FIRST_DAY_STEPS = (
     "name", "register", "fee", "contact", "privacy", "chairs", "branch_chairs", "invitations",
     "targets", "members", "officers", "activity", "course", "mentor", "task", "first_day",
 )  # fmt: skip
+Step = Annotated[str, ChoiceField(*YEARLY_STEPS, *FIRST_DAY_STEPS)]
 
 
 class SkippedStep(Base):
@@ -36,7 +38,7 @@ class SkippedStep(Base):
 @dataclass(frozen=True, kw_only=True)
 class StepChoice:
     unit: UnitCode
-    step: Annotated[str, ChoiceField(*YEARLY_STEPS, *FIRST_DAY_STEPS)]
+    steps: Annotated[list[Step], Length(1, len(YEARLY_STEPS) + len(FIRST_DAY_STEPS))]
     """`first_day` stands for that whole checklist, which the overview then no longer shows."""
     is_skipped: bool
 
@@ -48,11 +50,12 @@ def _in_force_condition(unit: str) -> ColumnElement[bool]:
 
 def save_step_choice(session: Session, choice: StepChoice) -> None:
     if choice.is_skipped:
-        row = SkippedStep(unit=choice.unit, year=clock.today().year, step=choice.step)
-        insert_ignore(session, SkippedStep, [row], returning="step")
+        year = clock.today().year
+        rows = [SkippedStep(unit=choice.unit, year=year, step=step) for step in choice.steps]
+        insert_ignore(session, SkippedStep, rows, returning="step")
     else:
         skips = delete(SkippedStep).where(_in_force_condition(choice.unit))
-        session.execute(skips.filter_by(step=choice.step))
+        session.execute(skips.where(SkippedStep.step.in_(choice.steps)))
 
 
 def list_skipped(session: Session, unit: str) -> list[str]:

@@ -107,7 +107,7 @@ EXAMPLES = {
     "mail PUT /templates/{kind}": Example(_mail_template, replay="harmless"),
     "mail POST /templates/{kind}/preview": Example(_mail_template, replay="harmless"),
     "mail PUT /week/steps": Example(
-        lambda seeded: {"unit": seeded.home, "step": "mentor", "is_skipped": True},
+        lambda seeded: {"unit": seeded.home, "steps": ["mentor"], "is_skipped": True},
         replay="harmless",
     ),
     "mail POST /unsubscribe": Example(replay="harmless"),

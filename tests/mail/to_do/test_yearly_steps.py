@@ -167,7 +167,7 @@ def test_skipping_completes_only_the_step_of_the_report() -> None:
 
 def test_yearly_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:
     for is_skipped in (True, False, True, True):
-        choice = StepChoice(unit="1280", step="hold_meeting", is_skipped=is_skipped)
+        choice = StepChoice(unit="1280", steps=["hold_meeting"], is_skipped=is_skipped)
         save_step_choice(session, choice)
         assert list_skipped(session, "1280") == (["hold_meeting"] if is_skipped else [])
     assert list_skipped(session, "1281") == []
@@ -176,11 +176,11 @@ def test_yearly_step_is_skipped_for_one_unit_and_year(session: Session, travel) 
 
 
 def test_first_day_stays_skipped_in_later_years_until_restored(session: Session, travel) -> None:
-    for step in ("first_day", "mentor"):
-        save_step_choice(session, StepChoice(unit="1280", step=step, is_skipped=True))
+    choice = StepChoice(unit="1280", steps=["first_day", "mentor"], is_skipped=True)
+    save_step_choice(session, choice)
     travel(days=366)
     assert list_skipped(session, "1280") == ["first_day", "mentor"]
 
-    save_step_choice(session, StepChoice(unit="1280", step="mentor", is_skipped=False))
+    save_step_choice(session, StepChoice(unit="1280", steps=["mentor"], is_skipped=False))
 
     assert list_skipped(session, "1280") == ["first_day"]

@@ -10,6 +10,6 @@ export const limits = {
   PreferencesRequest: {"token": {"maxLength": 100}},
   PreviewRequest: {"text": {"maxLength": 20000}},
   SelectionRequest: {"ids": {"maxItems": 1000}, "type": {"maxLength": 120}},
-  StepChoice: {"unit": {"maxLength": 64}},
+  StepChoice: {"unit": {"maxLength": 64}, "steps": {"maxItems": 23}},
   TemplateRequest: {"subject": {"maxLength": 200}, "text": {"maxLength": 10000}},
 };

@@ -11,7 +11,6 @@
  */
 
 /** @import { Content, Context, Unit } from "../../types.js" */
-/** @import { MutationResult } from "../../ui/mutation.js" */
 import { put } from "../../api/client.js";
 import { renderToDoButton } from "../../features/week/to_do_button.js";
 import { loadWeek, renderMissingNotice, toDoRow } from "../../features/week/week.js";
@@ -36,8 +35,8 @@ import { t } from "./texts/index.js";
  */
 
 /**
- * Given the key of a step that was just skipped, returns the toast, if one is needed.
- * @typedef {(step: string) => MutationResult | void} ToastAfterSkipping
+ * Skips the step with this key, in place of the usual action.
+ * @typedef {(step: string) => unknown} Skip
  */
 
 /**
@@ -56,12 +55,12 @@ export const toDoLines = (toDos, unit) =>
   }));
 
 /**
- * Skips a step for the whole unit, or restores it.
- * @type {(unit: Unit, key: string, isSkipped: boolean) => Promise<void>}
+ * Skips steps for the whole unit, or restores them.
+ * @type {(unit: Unit, keys: string[], isSkipped: boolean) => Promise<void>}
  */
-export async function setSkipped(unit, key, isSkipped) {
-  const step = /** @type {Mail["StepChoice"]["step"]} */ (key);
-  await put("/mail/week/steps", { body: { unit: unit.code, step, is_skipped: isSkipped } });
+export async function setSkipped(unit, keys, isSkipped) {
+  const steps = /** @type {Mail["StepChoice"]["steps"]} */ (keys);
+  await put("/mail/week/steps", { body: { unit: unit.code, steps, is_skipped: isSkipped } });
 }
 
 /**
@@ -69,23 +68,18 @@ export async function setSkipped(unit, key, isSkipped) {
  * @param {Line} line
  * @param {boolean} isNext Whether this is the first open step, whose button is the primary one.
  * @param {Context} context
- * @param {ToastAfterSkipping} [toastAfterSkipping]
+ * @param {Skip} [skip]
  * @returns {Parameters<typeof itemList>[0][number]}
  */
-function stepRow({ key, state, leading, title, description, action }, isNext, { session, unit }, toastAfterSkipping) {
+function stepRow({ key, state, leading, title, description, action }, isNext, { session, unit }, skip) {
   const isDone = state === "done";
   const isMarkedDone = isDone && key === MANUAL_STEP;
   const isSkipped = state === "skipped" || isMarkedDone;
-  const toggleSkipped = async () => {
-    await setSkipped(unit, key, !isSkipped);
-    return isSkipped ? undefined : toastAfterSkipping?.(key);
-  };
+  const toggleSkipped = () => (skip && !isSkipped ? skip(key) : runMutation(() => setSkipped(unit, [key], !isSkipped)));
   const skipTextKey = key === MANUAL_STEP ? "week.mark_done" : "week.skip";
   const label = t(isSkipped ? "week.restore" : skipTextKey);
   const maySkip = session.scopes.includes("membership:appoint");
-  const toggle = maySkip
-    ? button(label, () => runMutation(toggleSkipped), { variant: "tertiary", ariaContext: title })
-    : nothing;
+  const toggle = maySkip ? button(label, toggleSkipped, { variant: "tertiary", ariaContext: title }) : nothing;
   if (isDone) {
     const doneTag = tag(t("week.done"), "success");
     return { leading: icon("check"), title, trailing: isMarkedDone ? [doneTag, toggle] : doneTag };
@@ -94,11 +88,11 @@ function stepRow({ key, state, leading, title, description, action }, isNext, { 
   return { leading, title, description, trailing: [action(isNext), toggle] };
 }
 
-/** @type {(lines: Line[], context: Context, toastAfterSkipping?: ToastAfterSkipping) => Content} */
-export function renderChecklist(lines, context, toastAfterSkipping) {
+/** @type {(lines: Line[], context: Context, skip?: Skip) => Content} */
+export function renderChecklist(lines, context, skip) {
   const done = lines.filter(({ state }) => state === "done").length;
   const next = lines.find(({ state }) => state === "open");
-  const stepRows = lines.map((line) => stepRow(line, line === next, context, toastAfterSkipping));
+  const stepRows = lines.map((line) => stepRow(line, line === next, context, skip));
   return html`<div class="week all-steps stack">
       <p class="soft">${t("week.progress", { done, count: lines.length })}</p>
       ${bar(done / lines.length)}${itemList(stepRows)}</div>`;

@@ -20,6 +20,7 @@ import { PARTY } from "../../api/session.js";
 import { addDays, today } from "../../texts/formats.js";
 import { icon } from "../../ui/icon.js";
 import { button, card } from "../../ui/layout.js";
+import { runMutation } from "../../ui/mutation.js";
 import { createResource } from "../../ui/resource.js";
 import { renderChecklist, setSkipped } from "./checklists.js";
 import { t } from "./texts/index.js";
@@ -98,7 +99,7 @@ async function fetchLinesOrFinish(unit) {
   const steps = await fetchSteps(unit);
   const lines = steps.map((step) => stepLine(step, skippedKeys));
   if (lines.some(({ state }) => state === "open")) return lines;
-  await setSkipped(unit, WHOLE_CHECKLIST, true);
+  await setSkipped(unit, [WHOLE_CHECKLIST], true);
   return [];
 }
 
@@ -123,19 +124,19 @@ export function loadFirstDay({ session, unit }) {
 export function renderFirstDayCard(lines, context) {
   const { unit } = context;
   const openCount = lines.filter(({ state }) => state === "open").length;
+  const skip = openCount > 1 ? undefined : (/** @type {string} */ key) => skipLastStep(unit, key);
+  return card({ title: t("first_day.title") }, renderChecklist(lines, context, skip));
+}
 
-  /**
-   * Skipping the last open step removes the checklist with its buttons, so a toast offers to undo that.
-   * @param {string} skippedKey
-   */
-  function toastAfterSkipping(skippedKey) {
-    if (openCount > 1) return;
-    const undo = async () => {
-      await setSkipped(unit, skippedKey, false);
-      await setSkipped(unit, WHOLE_CHECKLIST, false);
-    };
-    return { successMessage: t("first_day.finished"), undo };
-  }
-
-  return card({ title: t("first_day.title") }, renderChecklist(lines, context, toastAfterSkipping));
+/**
+ * Skipping the last open step removes the checklist with its buttons, so a toast offers to undo that.
+ * @param {Unit} unit
+ * @param {string} key
+ */
+function skipLastStep(unit, key) {
+  const keys = [key, WHOLE_CHECKLIST];
+  return runMutation(async () => {
+    await setSkipped(unit, keys, true);
+    return { successMessage: t("first_day.finished"), undo: () => setSkipped(unit, keys, false) };
+  });
 }

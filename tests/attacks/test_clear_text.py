@@ -41,7 +41,10 @@ from tests.support.clear_text import PAGE, Fate, fate_in, reviewed_fields
 UNKNOWN_TOPIC = "a topic that is not on the party's list is dropped"
 NOT_STORED = {
     "*/search *": "it only selects records",
-    "/campaign/areas/take-back assignee": "it only selects records",
+    "/campaign/areas/take-back assignees": "it only selects records",
+    "/campaign/phones/clear-up phones.subject": "it only selects records",
+    "/campaign/areas* *earlier_entrances.label": "it is only compared",
+    "/campaign/campaigns earlier.*": "it is only compared",
     "/campaign/conversations/void logged_by": "it only selects records",
     "/access/me/token unit": "it only selects a role",
     "/mail/*/preview *": "the text is only rendered",

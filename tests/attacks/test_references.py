@@ -26,6 +26,7 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "about_id": lambda seeded: seeded.campaign.activity(open=False, closed_reason="Styrelsen"),
     "absent": lambda seeded: seeded.membership.member(),
     "area_id": lambda seeded: seeded.campaign.visited["area_id"],
+    "area_ids": lambda seeded: seeded.campaign.area(),
     "areas": lambda seeded: seeded.campaign.area(),
     "assignment_id": lambda seeded: seeded.campaign.visited["id"],
     "code": lambda seeded: seeded.home,

@@ -11,15 +11,19 @@ import pytest
 from sqlalchemy import Select, event
 from sqlalchemy.orm import ORMExecuteState, Session
 
+from infra.localisation import clock
 from infra.validation.schema import EmptyRequest
 from services.campaign import member_merges
 from services.campaign.activities import schemas
 from services.campaign.activities.series import SeriesRequest
 from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.annual_plans.conferences import ConferenceRequest
-from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
+from services.campaign.areas.imports import AreaImportRequest, AreaImportVoidRequest
+from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange, CampaignAreasRequest
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
+from services.campaign.door_knocking.schemas import DeviceVoidRequest
+from services.campaign.door_knocking.withdrawn_phones import ClearUpRequest, WithdrawnPhone
 from services.campaign.proposals import models as proposal_models
 from services.campaign.proposals.schemas import ProposalDraftRequest
 from services.campaign.service import CampaignService
@@ -155,3 +159,41 @@ def test_new_draft_is_locked_before_its_proposals(
     service.draft_from_proposals(request)
 
     assert locks == ["consultation", "proposals"]
+
+
+@pytest.mark.parametrize(
+    ("operation", "body", "wider"),
+    [
+        ("import_areas", AreaImportRequest(unit="1280", areas=[]), ["merges", "unit"]),
+        ("void_area_import", AreaImportVoidRequest(unit="1280", area_ids=[]), ["merges", "unit"]),
+        ("choose_campaign_areas", CampaignAreasRequest(unit="1280", moves=[]), ["merges"]),
+    ],
+)
+def test_many_areas_are_locked_in_order_after_the_wider_locks(
+    service: CampaignService, locks: list[str], operation: str, body: object, wider: list[str]
+) -> None:
+    getattr(service, operation)(body)
+
+    assert locks[: len(wider) + 1] == [*wider, "sorted area"]
+
+
+def test_voiding_a_phone_locks_areas_before_reports(
+    service: CampaignService, locks: list[str]
+) -> None:
+    request = DeviceVoidRequest(unit="1280", logged_by="lost", reported_on=[clock.today()])
+
+    service.void_device_reports(request)
+
+    assert list(dict.fromkeys(locks)) == ["merges", "sorted area", "sorted conversation"]
+
+
+def test_clearing_up_locks_areas_before_reports_and_assignments(
+    service: CampaignService, locks: list[str]
+) -> None:
+    phones = [WithdrawnPhone(subject="lost", since=clock.now())]
+    request = ClearUpRequest(unit="1280", phones=phones, voids_reports=True, frees_areas=True)
+
+    service.clear_up_after_phones(request)
+
+    order = ["merges", "sorted area", "sorted conversation", "sorted area_assignment"]
+    assert list(dict.fromkeys(locks)) == order

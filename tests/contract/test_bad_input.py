@@ -66,7 +66,10 @@ NO_CODE = (
 )
 NO_YEAR = ("1899", "3000", "0", "-1", "abc", "1.5", "1e3", "%D9%A1%D9%A2", "9" * 40, "9" * 5000)
 OF_THE_PAST = {
+    "campaign POST /areas/campaigns",
+    "campaign POST /areas/import/void",
     "campaign POST /areas/take-back",
+    "campaign POST /phones/clear-up",
     "campaign POST /conversations/void",
     "membership POST /fees/search",
     "membership POST /members/search",

@@ -35,6 +35,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "change_unit correct_membership "
         # Ordinary work that is published, is hard to undo, or decides who may vote.
         "break_target_down change_petition change_targets close_consultation close_petition "
+        "clear_up_after_phones "
         "close_wave create_petition decline_application delete_petition_picture "
         "delete_petition_update delete_proposals delete_unit_picture invite_to_wave "
         "join_batch open_consultation plan_consultation plan_wave publish_annual_plan "
@@ -49,6 +50,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "change_member confirm_member end_role merge_member start_role void_merge void_role "
         # Everyday work.
         "answer_host_offer set_template_hosting "
+        "choose_campaign_areas end_canvass import_areas void_area_import "
         "adapt_annual_plan_entry add_annual_plan_entry add_statement add_task add_template "
         "add_template_version add_topics answer_proposals approve_application assign_area "
         "attend_conference begin_area_round cancel_activity cancel_import cancel_series "

@@ -311,7 +311,7 @@ class Life:
                     if reported_goal["key"] == "left"
                 ]
                 self.compare(f"annual report of {unit}", {n: left[n] for n in expected}, expected)
-                step = {"unit": unit, "step": "print_report", "is_skipped": True}
+                step = {"unit": unit, "steps": ["print_report"], "is_skipped": True}
                 self.call("PUT", "mail", "/week/steps", **step)
 
     def compare_lapse_advice(self, unit: str) -> None:

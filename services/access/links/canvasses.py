@@ -185,6 +185,29 @@ def create_link(
     return created.value, token if created.is_new else None
 
 
+def end_canvass(session: Session, link: CanvassLink) -> list[CanvassLink]:
+    """Revoke the links of the canvass that `link` belongs to, and return them.
+
+    A canvass is the unit's links for several phones that are valid at the same time. If `link` has
+    ended, a link that was created afterwards belongs to the next canvass, and is left alone. So a
+    repeated request ends nothing more, and returns the same links.
+    """
+    now = clock.now()
+    ended_at = link.revoked_at or min(link.until, now)
+    query = select(CanvassLink).where(
+        CanvassLink.unit == link.unit,
+        (CanvassLink.devices > 1) | (CanvassLink.id == link.id),
+        CanvassLink.created_at <= ended_at,
+        CanvassLink.until > ended_at,
+        CanvassLink.revoked_at.is_(None) | (CanvassLink.revoked_at >= ended_at),
+    )
+    locking = query.order_by(CanvassLink.id).with_for_update()
+    links = list(session.scalars(locking.execution_options(populate_existing=True)))
+    for ended_link in links:
+        ended_link.revoked_at = ended_link.revoked_at or now
+    return links
+
+
 def expire_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
     """Expire the canvass links that `creator` made. Volunteers can still send queued reports."""
     links = update(CanvassLink).filter_by(creator=creator).where(valid_link_condition(), *where)

@@ -49,6 +49,20 @@ class DeviceResponse:
     state: Annotated[str, ChoiceField("open", "ended", "revoked")]
 
 
+@dataclass(frozen=True, kw_only=True)
+class EndedCanvass:
+    phones: list[str]
+    """The `subject` of each phone that had access until the canvass ended."""
+
+
+def list_phones(session: Session, links: list[CanvassLink]) -> list[str]:
+    """Return the subjects of the phones that opened these links, except withdrawn phones."""
+    query = select(DeviceSession.subject).where(
+        DeviceSession.link_id.in_([link.id for link in links]), DeviceSession.revoked_at.is_(None)
+    )
+    return sorted(session.scalars(query.distinct()))
+
+
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
     """Return a page of the devices in a unit and its descendants, latest sign-in first."""
     now = clock.now()

@@ -8,6 +8,7 @@ phone can also create a short pairing code, with which another browser joins the
 A parameter called `session` is always the database session. A phone's session is a DeviceSession.
 """
 
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import select
@@ -26,6 +27,7 @@ from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import LinkSession
 from infra.service import http, internal_rpc
+from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import RawResponse
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.dependencies import AccessBase
@@ -104,6 +106,22 @@ class LinkEntrypoints(AccessBase):
         check_caller(session, self.caller)
         link.revoked_at = link.revoked_at or clock.now()
         return from_attributes(canvasses.CanvassLinkResponse, link, token=None)
+
+    @http(
+        "POST",
+        "/canvass-links/<uuid:link_id>/end-canvass",
+        "access:invite",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def end_canvass(
+        self, session: Session, link: Annotated[CanvassLink, UNLOCKED], body: EmptyRequest
+    ) -> device_list.EndedCanvass:
+        """End the canvass that a link belongs to, by revoking each of its links."""
+        # The link is locked together with the canvass's other links, in the order of their ids.
+        check_caller(session, self.caller)
+        ended_links = canvasses.end_canvass(session, link)
+        return device_list.EndedCanvass(phones=device_list.list_phones(session, ended_links))
 
     @http("GET", "/me/canvasses", "me")
     def list_own_canvasses(self) -> Page[OwnCanvass]:

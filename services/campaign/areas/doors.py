@@ -40,16 +40,21 @@ def door_id(area_id: UUID, reference: str) -> UUID:
     return uuid5(area_id, reference)
 
 
+def door_row(area_id: UUID, reference: str, ordinal: int) -> dict[str, Any]:
+    """Return the columns of a door that has no visits."""
+    return {
+        "id": door_id(area_id, reference),
+        "area_id": area_id,
+        "reference": reference,
+        "ordinal": ordinal,
+        "round": NEVER_VISITED_ROUND,
+        "outcome": None,
+        "visited_at": None,
+    }
+
+
 def new_door(area_id: UUID, reference: str, ordinal: int) -> Door:
-    return Door(
-        id=door_id(area_id, reference),
-        area_id=area_id,
-        reference=reference,
-        ordinal=ordinal,
-        round=NEVER_VISITED_ROUND,
-        outcome=None,
-        visited_at=None,
-    )
+    return Door(**door_row(area_id, reference, ordinal))
 
 
 def append_doors(session: Session, area: AreaSummary, references: Sequence[str]) -> int:

@@ -16,12 +16,11 @@ from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
-from infra.database import upsert_all
-from services.campaign.areas.doors import append_doors, new_door
+from infra.database import insert_all, upsert_all
+from services.campaign.areas.doors import door_row
 from services.campaign.areas.models import Area, Door, Visit
 from services.campaign.areas.queries import current_assignment
 from services.campaign.areas.schemas import MAX_LISTED_DOORS, Entrance
-from services.campaign.areas.summaries import AreaSummary
 
 AREA_ASSIGNED = (
     "Somebody has the area, so its `entrances` can only get other labels. Take it back first."
@@ -54,6 +53,11 @@ def entrances_as_json(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
     ]
 
 
+def labels_and_doors(entrances: Sequence[Entrance]) -> list[tuple[str, list[int]]]:
+    """Return the entrances in a form that is the same however their doors were written."""
+    return [(entrance.label, entrance.floor_doors) for entrance in entrances]
+
+
 def door_count_of_entrances(entrances: Sequence[Entrance], door_count: int | None) -> int | None:
     """Return the number of doors in an area, or None if it is unknown.
 
@@ -78,13 +82,14 @@ def has_counted_doors(entrances: Sequence[Entrance]) -> bool:
     return bool(entrances) and all(entrance.floors for entrance in entrances)
 
 
-def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> None:
-    """Store a row for each door of the entrances.
-
-    The caller must hold the area's row lock.
-    """
-    summary = AreaSummary(area.id, area.unit, area.door_count, area.round)
-    append_doors(session, summary, door_references(entrances))
+def add_doors(session: Session, new_areas: Sequence[Area]) -> None:
+    """Store a row for each door of the areas, which this transaction has created."""
+    doors = [
+        door_row(area.id, reference, number)
+        for area in new_areas
+        for number, reference in enumerate(door_references(entrances_of(area)), start=1)
+    ]
+    insert_all(session, Door, doors)
 
 
 def change_entrances(
@@ -139,7 +144,7 @@ def _replace_doors(session: Session, area: Area, references: Sequence[str]) -> N
     # the new list. A door that already exists keeps its state.
     session.execute(update(Door).filter_by(area_id=area.id).values(ordinal=None))
     doors = [
-        new_door(area.id, reference, number) for number, reference in enumerate(references, start=1)
+        door_row(area.id, reference, number) for number, reference in enumerate(references, start=1)
     ]
     upsert_all(session, Door, doors, overwrite=["ordinal"])
     # Delete the doors that are still off the list, unless a visit refers to them.

@@ -18,8 +18,15 @@ from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import MAX_BODY
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import EmptyRequest, from_attributes
-from services.campaign.activities.listed_areas import unlist_area_unless_planned
-from services.campaign.areas import assignments, election_districts, queries, schemas, use_cases
+from services.campaign.activities.listed_areas import unlist_areas_unless_planned
+from services.campaign.areas import (
+    assignments,
+    election_districts,
+    imports,
+    queries,
+    schemas,
+    use_cases,
+)
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.election_districts import (
     DistrictsRequest,
@@ -46,6 +53,52 @@ class AreaEntrypoints(Service):
         """Create an area of a unit."""
         created = use_cases.create_area(session, tree, body)
         return Created(_describe_area(session, created.value), is_new=created.is_new)
+
+    @http(
+        "POST",
+        "/areas/import",
+        "campaign:write",
+        max_body=MAX_BODY,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def import_areas(
+        self, session: Session, tree: Tree, body: imports.AreaImportRequest
+    ) -> EmptyRequest:
+        """Create the areas of an address list or an election district, either all or none."""
+        imports.import_areas(session, tree, body)
+        return EmptyRequest()
+
+    @http(
+        "POST",
+        "/areas/import/void",
+        "campaign:write",
+        max_body=MAX_BODY,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def void_area_import(
+        self, session: Session, tree: Tree, body: imports.AreaImportVoidRequest
+    ) -> EmptyRequest:
+        """Undo an import, unless one of its areas has been assigned or is in a planned activity."""
+        deleted_ids = imports.void_import(session, tree, body)
+        unlist_areas_unless_planned(session, deleted_ids)
+        return EmptyRequest()
+
+    @http(
+        "POST",
+        "/areas/campaigns",
+        "campaign:write",
+        max_body=MAX_BODY,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def choose_campaign_areas(
+        self, session: Session, tree: Tree, body: schemas.CampaignAreasRequest
+    ) -> EmptyRequest:
+        """Move areas into campaigns and out of them, either all or none."""
+        use_cases.choose_campaigns(session, tree, body)
+        return EmptyRequest()
 
     @http("GET", "/areas", "campaign:read")
     def list_areas(
@@ -94,8 +147,8 @@ class AreaEntrypoints(Service):
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
         response = _describe_area(session, area)
-        unlist_area_unless_planned(session, area.id)
-        use_cases.delete_area(session, area)
+        unlist_areas_unless_planned(session, [area.id])
+        use_cases.delete_areas(session, [area.id])
         return response
 
     @http(

@@ -18,6 +18,8 @@ from services.campaign.areas.models import MAX_ROUNDS, OUTCOMES, RELEASE_REASONS
 from services.campaign.areas.polygons import MAX_POINTS
 from services.campaign.fields import ImpersonalText
 
+MAX_AREAS = 5000
+"""How many areas one request can create, delete or move."""
 MAX_LISTED_DOORS = 1000
 MAX_REFERENCE_LENGTH = 64
 MAX_DOOR_COUNT = 100_000
@@ -190,18 +192,41 @@ class AreaChange:
     area is assigned. Entrance labels can be changed at any time. Floors and doors can be changed
     while the area is unassigned, which does not affect what was counted. During a round with
     visits, the entrances must keep their positions in the list.
+
+    New `entrances` are refused if the stored ones are neither these nor `earlier_entrances`.
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET
     polygon: GeoPolygon | None = UNSET
     door_count: Annotated[int | None, StrictInt(1, MAX_DOOR_COUNT)] = UNSET
     entrances: Entrances = UNSET
+    earlier_entrances: Entrances = UNSET
     campaign_id: UUID | None = UNSET
     mode: Annotated[str, ChoiceField(*MODES)] = UNSET
 
     def __post_init__(self) -> None:
         if self.entrances == [] and self.door_count is UNSET:
             raise ValidationError("Send at least one, or the number of doors.", "entrances")
+
+
+@dataclass(frozen=True, kw_only=True)
+class AreaMove:
+    """Moves an area to a campaign, or with null to none.
+
+    It is refused if the area's campaign is neither that one nor `earlier_campaign_id`.
+    """
+
+    area_id: UUID
+    campaign_id: UUID | None
+    earlier_campaign_id: UUID | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignAreasRequest:
+    """Moves of areas that belong to a unit or to the units below it."""
+
+    unit: UnitCode
+    moves: Annotated[list[AreaMove], Length(max=MAX_AREAS)]
 
 
 @dataclass(frozen=True, kw_only=True)

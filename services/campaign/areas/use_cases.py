@@ -4,7 +4,7 @@ An area needs at least one of three descriptions: a list of `entrances`, a total
 `polygon` on the map. Two areas of a unit must not overlap on the map if both are `exclusive`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import asdict
 from typing import Any
 from uuid import UUID
@@ -17,6 +17,7 @@ from infra.core.errors import Conflict, invalid
 from infra.database import Created
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import Unit
+from infra.domain.stale_values import check_not_stale
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
@@ -27,6 +28,7 @@ from services.campaign.areas.entrances import (
     entrances_as_json,
     entrances_of,
     has_counted_doors,
+    labels_and_doors,
 )
 from services.campaign.areas.models import Area, AreaAssignment, Door
 from services.campaign.areas.polygons import find_overlap, read_polygon
@@ -36,17 +38,39 @@ from services.campaign.areas.schemas import (
     NOTHING_TO_KNOCK,
     AreaChange,
     AreaRequest,
+    CampaignAreasRequest,
     Entrance,
     GeoPolygon,
 )
 from services.campaign.campaigns.campaigns import check_campaign
+from services.campaign.member_merges import lock_merges
+
+NO_SUCH_AREA = "The unit has no such area. It may have been deleted."
 
 
 def create_area(session: Session, tree: Tree, request: AreaRequest) -> Created[Area]:
+    area = build_area(request)
+
+    def check() -> None:
+        check_owners(session, tree, area.unit, area.campaign_id)
+        if request.polygon is not None:
+            lock_unit(session, area.unit)
+            _check_overlap(session, area, read_polygon(request.polygon.coordinates))
+
+    created = create_one(
+        session, area, check=check, is_replay=lambda stored: stored.digest == area.digest
+    )
+    if created.is_new:
+        add_doors(session, [area])
+    return created
+
+
+def build_area(request: AreaRequest) -> Area:
+    """Return the unsaved area. Raises Invalid if its doors, mode or polygon are wrong."""
     door_count = door_count_of_entrances(request.entrances, request.door_count)
     _check_mode(request.mode, request.entrances)
     polygon = read_polygon(request.polygon.coordinates) if request.polygon else None
-    area = Area(
+    return Area(
         id=request.id,
         unit=request.unit,
         name=request.name,
@@ -63,20 +87,12 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> Created[A
         digest=digest(request),
     )
 
-    def check() -> None:
-        tree.check_active_on(area.unit, clock.today())
-        if area.campaign_id is not None:
-            check_campaign(session, tree, area.campaign_id, area.unit)
-        if polygon is not None:
-            lock_unit(session, area.unit)
-            _check_overlap(session, area, polygon)
 
-    created = create_one(
-        session, area, check=check, is_replay=lambda stored: stored.digest == area.digest
-    )
-    if created.is_new and request.entrances:
-        add_doors(session, area, request.entrances)
-    return created
+def check_owners(session: Session, tree: Tree, unit: str, campaign_id: UUID | None) -> None:
+    """Raise Invalid unless the unit and the campaign can get a new area."""
+    tree.check_active_on(unit, clock.today())
+    if campaign_id is not None:
+        check_campaign(session, tree, campaign_id, unit)
 
 
 def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
@@ -129,9 +145,24 @@ def lock_unit(session: Session, unit: str) -> None:
     session.execute(select(Unit.code).where(Unit.code == unit).with_for_update())
 
 
+def lock_areas(
+    session: Session, units: Collection[str], area_ids: Collection[UUID]
+) -> dict[UUID, Area]:
+    """Lock and return those of the areas that exist and belong to one of the units."""
+    query = select(Area).where(Area.id.in_(area_ids), Area.unit.in_(units))
+    return {area.id: area for area in session.scalars(query.order_by(Area.id).with_for_update())}
+
+
 def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -> None:
     """Update the fields that the request has. The caller must have locked the unit and the area."""
     sent = provided_fields(request)
+    if "entrances" in sent and "earlier_entrances" in sent:
+        check_not_stale(
+            "entrances",
+            stored=labels_and_doors(entrances_of(area)),
+            earlier=labels_and_doors(request.earlier_entrances),
+            new=labels_and_doors(request.entrances),
+        )
     if "campaign_id" in sent:
         _check_new_campaign(session, tree, area, request.campaign_id)
     new_values = {name: sent[name] for name in ("name", "campaign_id", "mode") if name in sent}
@@ -150,6 +181,23 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
         raise invalid("door_count", NOTHING_TO_KNOCK)
 
 
+def choose_campaigns(session: Session, tree: Tree, request: CampaignAreasRequest) -> None:
+    """Move areas into campaigns and out of them."""
+    lock_merges(session)
+    areas = lock_areas(
+        session, tree.subtree(request.unit), [move.area_id for move in request.moves]
+    )
+    for move in request.moves:
+        area = areas.get(move.area_id)
+        if area is None:
+            raise invalid("moves", NO_SUCH_AREA)
+        check_not_stale(
+            "moves", stored=area.campaign_id, earlier=move.earlier_campaign_id, new=move.campaign_id
+        )
+        _check_new_campaign(session, tree, area, move.campaign_id)
+        area.campaign_id = move.campaign_id
+
+
 def _check_new_campaign(session: Session, tree: Tree, area: Area, campaign_id: UUID | None) -> None:
     if campaign_id is not None and campaign_id != area.campaign_id:
         check_campaign(session, tree, campaign_id, area.unit)
@@ -163,17 +211,17 @@ def _read_new_polygon(session: Session, area: Area, geojson: GeoPolygon | None) 
     return _map_columns(geojson, polygon)
 
 
-def delete_area(session: Session, area: Area) -> None:
-    """Delete an area with its doors. The caller must hold the area's row lock.
+def delete_areas(session: Session, area_ids: Collection[UUID]) -> None:
+    """Delete areas with their doors. The caller must hold the areas' row locks.
 
-    Raises Conflict if the area was ever assigned, because reports refer to its assignments.
+    Raises Conflict if an area was ever assigned, because reports refer to its assignments.
     """
-    if session.scalar(select(exists().where(AreaAssignment.area_id == area.id))):
+    if session.scalar(select(exists().where(AreaAssignment.area_id.in_(area_ids)))):
         raise Conflict(
             "area_in_use", "The area has been assigned, so it cannot be deleted. Change it instead."
         )
-    session.execute(delete(Door).where(Door.area_id == area.id))
-    session.delete(area)
+    session.execute(delete(Door).where(Door.area_id.in_(area_ids)))
+    session.execute(delete(Area).where(Area.id.in_(area_ids)))
 
 
 def reopen_area(session: Session, area: Area) -> None:

@@ -6,6 +6,7 @@ it, or have a target.
 
 from collections.abc import Collection
 from datetime import date, datetime
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
@@ -17,19 +18,27 @@ from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, related_unit_condition
 from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.list_edits import merge_list_edit
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.validation.schema import provided_fields
+from infra.validation.schema import UNSET, provided_fields
 from services.campaign.campaigns.schemas import (
+    MAX_ONLINE_TEXTS,
     MAX_TEXT_LENGTH,
     CampaignChange,
     CampaignGoalResponse,
-    CampaignRequest,
     CampaignsQuery,
+    NewCampaignRequest,
 )
 from services.campaign.campaigns.topics import check_topics
+from services.campaign.fields import MAX_TOPICS
 
 UNIT_NOT_IN_CAMPAIGN = "The campaign does not include the unit. Use a unit that takes part in it."
+MAX_LIST_LENGTHS = {
+    "topics": MAX_TOPICS,
+    "share_texts": MAX_ONLINE_TEXTS,
+    "arguments": MAX_ONLINE_TEXTS,
+}
 
 
 class Campaign(Replayable):
@@ -105,21 +114,28 @@ class CampaignGoal(Base):
     set_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
-def create_campaign(session: Session, tree: Tree, request: CampaignRequest) -> Created[Campaign]:
-    check_topics(session, request.topics)
-    campaign = Campaign(**vars(request), share_texts=[], arguments=[], digest=digest(request))
-    return create_one(
-        session,
-        campaign,
-        check=lambda: _check_period(tree, request.unit, request.starts_on, request.ends_on),
-        is_replay=lambda stored: stored.digest == campaign.digest,
+def create_campaign(session: Session, tree: Tree, request: NewCampaignRequest) -> Created[Campaign]:
+    values = {name: value for name, value in vars(request).items() if name != "target"}
+    campaign = Campaign(**values, share_texts=[], arguments=[], digest=digest(request))
+
+    def check() -> None:
+        check_topics(session, request.topics)
+        _check_period(tree, request.unit, request.starts_on, request.ends_on)
+
+    created = create_one(
+        session, campaign, check=check, is_replay=lambda stored: stored.digest == campaign.digest
     )
+    if created.is_new and request.target is not None:
+        set_campaign_goal(session, tree, campaign, campaign.unit, request.target)
+    return created
 
 
 def change_campaign(
     session: Session, tree: Tree, campaign: Campaign, request: CampaignChange
 ) -> None:
-    changes = provided_fields(request)
+    if request.target is not UNSET:
+        set_campaign_goal(session, tree, campaign, campaign.unit, request.target)
+    changes = _new_values(campaign, request)
     if all(getattr(campaign, name) == value for name, value in changes.items()):
         return
     if campaign.ended_on is not None and changes.keys() & {"ends_on", "topics"}:
@@ -129,6 +145,23 @@ def change_campaign(
     _check_period(tree, campaign.unit, campaign.starts_on, ends_on)
     for name, value in changes.items():
         setattr(campaign, name, value)
+
+
+def _new_values(campaign: Campaign, request: CampaignChange) -> dict[str, Any]:
+    """Return the columns that the request sets, with its edits applied to the stored lists."""
+    sent = provided_fields(request)
+    values = {name: sent[name] for name in sent.keys() - {"target", "earlier"}}
+    earlier = provided_fields(request.earlier) if request.earlier else {}
+    for name, max_length in MAX_LIST_LENGTHS.items():
+        stored = getattr(campaign, name)
+        # A list that nobody else has changed is taken as it is sent, in its new order.
+        if name not in values or earlier.get(name, stored) == stored:
+            continue
+        values[name] = merge_list_edit(stored, earlier[name], values[name])
+        if len(values[name]) > max_length:
+            message = f"With what others have added, these are over {max_length}. Remove some."
+            raise invalid(name, message)
+    return values
 
 
 def _check_period(tree: Tree, unit: str, starts_on: date, ends_on: date | None) -> None:

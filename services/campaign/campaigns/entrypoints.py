@@ -23,9 +23,9 @@ from services.campaign.campaigns.schemas import (
     CampaignEndRequest,
     CampaignGoalRequest,
     CampaignGoalResponse,
-    CampaignRequest,
     CampaignResponse,
     CampaignsQuery,
+    NewCampaignRequest,
     OwnCampaign,
 )
 from services.campaign.campaigns.topics import (
@@ -60,9 +60,9 @@ class CampaignEntrypoints(Service):
         change_log_retention="short",
     )
     def create_campaign(
-        self, session: Session, tree: Tree, body: CampaignRequest
+        self, session: Session, tree: Tree, body: NewCampaignRequest
     ) -> Created[Campaign]:
-        """Create a campaign for a unit and all units below it."""
+        """Create a campaign for a unit and all units below it, with the unit's goal."""
         return campaigns.create_campaign(session, tree, body)
 
     @http("GET", "/campaigns", "campaign:read", response=CampaignResponse, in_stable_api=True)
@@ -92,7 +92,7 @@ class CampaignEntrypoints(Service):
     def change_campaign(
         self, session: Session, tree: Tree, campaign: Campaign, body: CampaignChange
     ) -> Campaign:
-        """Change the name, the topics, the texts or the last day of a campaign."""
+        """Change the name, the topics, the texts, the goal or the last day of a campaign."""
         campaigns.change_campaign(session, tree, campaign, body)
         return campaign
 

@@ -16,10 +16,12 @@ from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 
 MAX_TARGET = 1_000_000_000
 MAX_TEXT_LENGTH = 2000
+MAX_ONLINE_TEXTS = 5
+Target = Annotated[int | None, StrictInt(1, MAX_TARGET)]
 OwnTopics = Topics
 """The topics allowed in the campaign's conversations. An empty list allows all topics."""
 OnlineTexts = Annotated[
-    list[Annotated[str, ImpersonalText(max_length=500)]], validate.Length(max=5)
+    list[Annotated[str, ImpersonalText(max_length=500)]], validate.Length(max=MAX_ONLINE_TEXTS)
 ]
 
 
@@ -42,13 +44,27 @@ class CampaignRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CampaignChange:
-    name: Annotated[str, ImpersonalText()] = UNSET
-    ends_on: Annotated[date | None, IsoDate(FIRST_DAY)] = UNSET
+class NewCampaignRequest(CampaignRequest):
+    target: Target = None
+    """The goal of the campaign's own unit, as a number of conversations."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignLists:
     topics: OwnTopics = UNSET
-    text: Annotated[str | None, ImpersonalText(max_length=MAX_TEXT_LENGTH)] = UNSET
     share_texts: OnlineTexts = UNSET
     arguments: OnlineTexts = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class CampaignChange(CampaignLists):
+    name: Annotated[str, ImpersonalText()] = UNSET
+    ends_on: Annotated[date | None, IsoDate(FIRST_DAY)] = UNSET
+    text: Annotated[str | None, ImpersonalText(max_length=MAX_TEXT_LENGTH)] = UNSET
+    target: Target = UNSET
+    """The goal of the campaign's own unit. Null removes it."""
+    earlier: CampaignLists | None = None
+    """The lists as the caller read them. What others have added or removed since then is kept."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -84,7 +100,7 @@ class CampaignEndRequest:
 class CampaignGoalRequest:
     """Sets a unit's target number of conversations in a campaign. Null removes the target."""
 
-    target: Annotated[int | None, StrictInt(1, MAX_TARGET)]
+    target: Target
 
 
 @dataclass(frozen=True, kw_only=True)

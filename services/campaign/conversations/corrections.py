@@ -7,11 +7,11 @@ ConversationVoided. It does not subtract from the sums by topic. Instead, querie
 What a report counts is never edited, so a correction voids the report and logs a new one.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
@@ -36,7 +36,7 @@ def void_conversation(
 ) -> Updated[Conversation]:
     """Void a conversation report. `has_changed` is false if it was already voided."""
     conversation = _lock_area_and_report(session, conversation_id)
-    has_changed = _void_locked(session, conversation, reason)
+    has_changed = _void_locked(session, [conversation], reason)
     return Updated(conversation, has_changed=has_changed)
 
 
@@ -47,11 +47,16 @@ def void_conversations_of_door_reports(
 
     The caller must hold the row locks of the affected areas.
     """
-    query = select(Conversation).where(
-        Conversation.door_report_id.in_(report_ids), Conversation.voided_at.is_(None)
-    )
-    for conversation in session.scalars(query.order_by(Conversation.id).with_for_update()):
-        _void_locked(session, conversation, reason)
+    void_conversations(session, Conversation.door_report_id.in_(report_ids), reason)
+
+
+def void_conversations(
+    session: Session, condition: ColumnElement[bool], reason: str | None
+) -> None:
+    """Void the reports that meet the condition. The caller must have locked their areas."""
+    query = select(Conversation).where(condition, Conversation.voided_at.is_(None))
+    conversations = session.scalars(query.order_by(Conversation.id).with_for_update()).all()
+    _void_locked(session, conversations, reason)
 
 
 def _lock_area_and_report(session: Session, conversation_id: UUID) -> Conversation:
@@ -63,13 +68,20 @@ def _lock_area_and_report(session: Session, conversation_id: UUID) -> Conversati
     return get_row(session, Conversation, conversation_id, lock=True)
 
 
-def _void_locked(session: Session, conversation: Conversation, reason: str | None) -> bool:
-    was_valid = conversation.void(reason)
-    if was_valid:
-        add_to_totals(session, [conversation], sign=-1)
-        event = from_attributes(ConversationVoided, conversation, conversation_id=conversation.id)
-        outbox.append(session, event)
-    return was_valid
+def _void_locked(
+    session: Session, conversations: Sequence[Conversation], reason: str | None
+) -> bool:
+    """Return whether any of the reports was still valid."""
+    voided = [conversation for conversation in conversations if conversation.void(reason)]
+    if not voided:
+        return False
+    add_to_totals(session, voided, sign=-1)
+    events = [
+        from_attributes(ConversationVoided, conversation, conversation_id=conversation.id)
+        for conversation in voided
+    ]
+    outbox.append(session, *events)
+    return True
 
 
 def correct_conversation(
@@ -101,7 +113,7 @@ def correct_conversation(
         # The mistaken report's topics are only in the shared sums, so they cannot be replaced.
         message = "Topics in an area are tied to no report, so none can change. Leave them out."
         raise invalid("topics", message)
-    _void_locked(session, mistake, "mistake")
+    _void_locked(session, [mistake], "mistake")
     if is_from_door_knocking and report.arena == "door":
         report = _place_in_same_area(report, mistake)
     correction = log_conversation(session, tree, report, corrects=conversation_id)

@@ -1,85 +1,99 @@
-"""Voids everything that a volunteer's phone, here called a device, sent on one day.
+"""Voids everything that volunteers' phones, here called devices, sent on certain days."""
 
-The route takes these steps, each call in a transaction of its own:
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from datetime import date
+from typing import Any, NamedTuple
 
-1. `list_areas_of_device` finds the areas that the phone has had.
-2. `void_in_area` voids the visits and tallies in one of those areas, with their conversations.
-3. `void_remaining_conversations` voids the phone's other conversation reports, a batch at a time.
-"""
-
-from collections import Counter
-from collections.abc import Sequence
-from uuid import UUID
-
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, SQLColumnExpression, and_, false, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
 from services.campaign.areas.models import AreaAssignment, Visit
 from services.campaign.areas.summaries import area_summaries
-from services.campaign.conversations.corrections import void_conversation
+from services.campaign.conversations.corrections import void_conversations
 from services.campaign.conversations.models import Conversation
 from services.campaign.door_knocking.limits import instants_of_day
-from services.campaign.door_knocking.schemas import DeviceVoidRequest
+from services.campaign.door_knocking.schemas import DeviceVoidRequest, DeviceVoidResponse
 from services.campaign.door_knocking.tallies import Tally
-from services.campaign.door_knocking.void import DoorReport, void_tally, void_visits
+from services.campaign.door_knocking.void import void_tally, void_visits
 
 
-def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidRequest) -> list[UUID]:
-    """Return the ids of the areas ever assigned to a volunteer's device, in and below a unit."""
-    query = select(AreaAssignment.area_id).where(
-        AreaAssignment.assignee == request.logged_by,
-        subtree_condition(AreaAssignment.unit, tree, request.unit),
-    )
-    return list(session.scalars(query.distinct()))
+class DeviceDays(NamedTuple):
+    """A device, and the first and the last day on which the reports to void arrived."""
+
+    subject: str
+    first: date
+    last: date
 
 
-def void_in_area(session: Session, area_id: UUID, request: DeviceVoidRequest) -> Counter[str]:
-    """Void the door-knocking reports for one area that a device sent on `request.reported_on`.
+def void_days(session: Session, tree: Tree, request: DeviceVoidRequest) -> DeviceVoidResponse:
+    periods = [DeviceDays(request.logged_by, day, day) for day in request.reported_on]
+    conversations = void_reports(session, tree, request.unit, periods, request.reason)
+    return DeviceVoidResponse(conversations=conversations)
 
-    Returns the number voided of each kind, under the keys `visits` and `tallies`.
+
+def void_reports(
+    session: Session, tree: Tree, unit: str, periods: Collection[DeviceDays], reason: str | None
+) -> int:
+    """Void the visits, tallies and conversation reports of the periods, in and below a unit.
+
+    Returns how many conversations of the periods are voided for this reason, by this call or an
+    earlier one, so that a repeated request gets the same answer.
     """
-    areas = area_summaries(session, [area_id], lock=True)
-    visits = _reports_of_device(session, Visit, area_id, request)
-    tallies = _reports_of_device(session, Tally, area_id, request)
-    void_visits(session, areas, visits, request.reason)
-    for tally in tallies:
-        void_tally(session, areas[area_id], tally, request.reason)
-    return Counter(visits=len(visits), tallies=len(tallies))
+    assignments_condition = and_(
+        AreaAssignment.assignee.in_({period.subject for period in periods}),
+        subtree_condition(AreaAssignment.unit, tree, unit),
+    )
+    conversations_condition = and_(
+        _sent_condition(Conversation.logged_by, Conversation.logged_at, periods),
+        subtree_condition(Conversation.unit, tree, unit),
+    )
+    area_ids = {
+        *session.scalars(select(AreaAssignment.area_id).where(assignments_condition)),
+        *session.scalars(select(Conversation.area_id).where(conversations_condition).distinct()),
+    }
+    areas = area_summaries(session, [area_id for area_id in area_ids if area_id], lock=True)
+    # A phone may have got another area since those were read, and that one is not locked.
+    assignments_condition &= AreaAssignment.area_id.in_(areas)
+    locked_condition = Conversation.area_id.is_(None) | Conversation.area_id.in_(areas)
 
-
-def _reports_of_device(
-    session: Session, model: type[DoorReport], area_id: UUID, request: DeviceVoidRequest
-) -> Sequence[DoorReport]:
-    query = (
-        select(model)
-        .join(AreaAssignment, AreaAssignment.id == model.assignment_id)
-        .where(
-            AreaAssignment.area_id == area_id,
-            AreaAssignment.assignee == request.logged_by,
-            model.logged_at.between(*instants_of_day(request.reported_on)),
+    def find_door_reports(model: type[Visit | Tally]) -> Sequence[Any]:
+        query = select(model, AreaAssignment.area_id).where(
+            AreaAssignment.id == model.assignment_id,
+            assignments_condition,
+            _sent_condition(AreaAssignment.assignee, model.logged_at, periods),
             model.voided_at.is_(None),
         )
+        return session.execute(query).all()
+
+    # The conversations go first, so that one statement updates the campaigns' totals, in order.
+    void_conversations(session, conversations_condition & locked_condition, reason)
+    void_visits(session, areas, [visit for visit, _ in find_door_reports(Visit)], reason)
+    for tally, area_id in find_door_reports(Tally):
+        void_tally(session, areas[area_id], tally, reason)
+
+    voided = select(func.sum(Conversation.count)).where(
+        conversations_condition,
+        Conversation.voided_at.is_not(None),
+        Conversation.void_reason == reason,
     )
-    return session.scalars(query).all()
+    return session.scalar(voided) or 0
 
 
-def void_remaining_conversations(
-    session: Session, tree: Tree, request: DeviceVoidRequest, limit: int
-) -> int:
-    """Void up to `limit` conversation reports that the device sent on the given day.
-
-    Returns the number of reports voided.
-    """
-    query = select(Conversation.id).where(
-        Conversation.logged_by == request.logged_by,
-        Conversation.logged_at.between(*instants_of_day(request.reported_on)),
-        Conversation.voided_at.is_(None),
-        subtree_condition(Conversation.unit, tree, request.unit),
-    )
-    # `void_conversation` locks each report and its area, so a fixed order avoids deadlocks.
-    ids = session.scalars(query.order_by(Conversation.area_id, Conversation.id).limit(limit)).all()
-    for conversation_id in ids:
-        void_conversation(session, conversation_id, request.reason)
-    return len(ids)
+def _sent_condition(
+    subject: SQLColumnExpression[Any],
+    logged_at: SQLColumnExpression[Any],
+    periods: Collection[DeviceDays],
+) -> ColumnElement[bool]:
+    """Return the SQL condition for the reports that arrived from a device in one of its periods."""
+    subjects_by_days: defaultdict[tuple[date, date], list[str]] = defaultdict(list)
+    for period in periods:
+        subjects_by_days[period.first, period.last].append(period.subject)
+    conditions = []
+    for (first, last), subjects in subjects_by_days.items():
+        start, _ = instants_of_day(first)
+        _, end = instants_of_day(last)
+        conditions.append(subject.in_(subjects) & logged_at.between(start, end))
+    return or_(false(), *conditions)

@@ -9,7 +9,6 @@ the routes restrict in three ways:
   days of its link and to daily limits.
 """
 
-from collections import Counter
 from dataclasses import dataclass
 from typing import Annotated, Any
 
@@ -21,8 +20,9 @@ from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
-from infra.transport.http import batch
+from infra.transport.http import MAX_BODY, batch
 from infra.transport.http.batch import Batch, BatchItems
+from infra.validation.schema import EmptyRequest
 from services.campaign.activities.models import Activity
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.schemas import AreaAssignmentResponse
@@ -35,12 +35,12 @@ from services.campaign.door_knocking import (
     held_areas,
     retention,
     schemas,
+    withdrawn_phones,
 )
 from services.campaign.door_knocking.area_limits import check_hand_out
 from services.campaign.door_knocking.hand_outs import (
     HandOutRequest,
     TakeBackRequest,
-    TakeBackResponse,
 )
 from services.campaign.door_knocking.held_areas import HeldAreaResponse, HeldAreasQuery
 from services.campaign.door_knocking.phone_reports import (
@@ -60,8 +60,6 @@ RETENTION_BATCH_SIZE = 10
 
 The batch is small because the transaction blocks new visits in the affected areas.
 """
-VOID_BATCH_SIZE = 200
-"""The number of a device's conversation reports that are voided in one transaction."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -111,14 +109,23 @@ class DoorKnockingEntrypoints(Service):
         "POST",
         "/areas/take-back",
         "campaign:write",
+        max_body=MAX_BODY,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
-    def take_back_areas(
-        self, session: Session, tree: Tree, body: TakeBackRequest
-    ) -> TakeBackResponse:
-        """Release all areas assigned to one volunteer."""
-        return hand_outs.take_back_areas(session, tree, body)
+    def take_back_areas(self, session: Session, tree: Tree, body: TakeBackRequest) -> EmptyRequest:
+        """Release all areas that some volunteers have, as when their canvass ends."""
+        hand_outs.take_back_areas(session, tree, body.unit, body.assignees)
+        return EmptyRequest()
+
+    @http(
+        "POST", "/phones/clear-up", "campaign:write", max_body=MAX_BODY, needs_recent_passkey=False
+    )
+    def clear_up_after_phones(
+        self, session: Session, tree: Tree, body: withdrawn_phones.ClearUpRequest
+    ) -> schemas.DeviceVoidResponse:
+        """Void the reports of withdrawn phones, free their areas, or both."""
+        return withdrawn_phones.clear_up(session, tree, body)
 
     @http(
         "POST",
@@ -151,17 +158,10 @@ class DoorKnockingEntrypoints(Service):
 
     @http("POST", "/conversations/void", "campaign:write", needs_recent_passkey=False)
     def void_device_reports(
-        self, tree: Tree, body: schemas.DeviceVoidRequest
+        self, session: Session, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:
-        """Void all door-knocking and conversations that one device reported on one day."""
-        with self.database.read_only() as session:
-            area_ids = device_void.list_areas_of_device(session, tree, body)
-        voided = Counter(visits=0, tallies=0, conversations=0)
-        for area_id in area_ids:
-            with self.database.transaction() as session:
-                voided.update(device_void.void_in_area(session, area_id, body))
-        voided["conversations"] = self._void_conversations_in_batches(tree, body)
-        return schemas.DeviceVoidResponse(**voided)
+        """Void all door-knocking and conversations that one device reported on some days."""
+        return device_void.void_days(session, tree, body)
 
     @http("GET", "/door-results", "campaign:read")
     def get_door_results(
@@ -175,15 +175,3 @@ class DoorKnockingEntrypoints(Service):
     def delete_outcomes(self) -> bool:
         with self.database.transaction() as session:
             return retention.delete_outcomes(session, clock.now(), RETENTION_BATCH_SIZE) > 0
-
-    def _void_conversations_in_batches(self, tree: Tree, request: schemas.DeviceVoidRequest) -> int:
-        """Void the device's conversation reports that are not voided yet. Return their number."""
-        total = 0
-        while True:
-            with self.database.transaction() as session:
-                count = device_void.void_remaining_conversations(
-                    session, tree, request, VOID_BATCH_SIZE
-                )
-            total += count
-            if count < VOID_BATCH_SIZE:
-                return total

@@ -3,12 +3,13 @@
 To hand out an area is to assign whichever free area is next, among those of a unit or an activity.
 """
 
+from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError
+from marshmallow.validate import Length
 from sqlalchemy import ColumnElement, SQLColumnExpression, exists, func, select
 from sqlalchemy.orm import Session
 
@@ -31,7 +32,7 @@ from services.campaign.areas.progress import ASSIGNMENT_IN_ROUND_CONDITION, area
 from services.campaign.areas.queries import active_assignment_condition, current_assignment
 from services.campaign.areas.schemas import AreaAssignmentRequest
 from services.campaign.areas.use_cases import lock_unit
-from services.campaign.fields import ImpersonalText
+from services.campaign.door_knocking.schemas import MAX_PHONES, PhoneSubject
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,27 +49,10 @@ class HandOutRequest(AreaAssignmentRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class TakeBackRequest:
-    """A request to release a volunteer's areas in a unit and all units below it.
-
-    If `done_since` is set, areas that the volunteer marked as done after that time become available
-    again.
-    """
+    """A request to release some volunteers' areas in a unit and all units below it."""
 
     unit: UnitCode
-    assignee: Annotated[str, ImpersonalText(max_length=64)]
-    done_since: datetime | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class TakeBackResponse:
-    """The result of taking back a volunteer's areas.
-
-    `released` counts the released areas. `reopened` counts the areas that are no longer marked as
-    done.
-    """
-
-    released: int
-    reopened: int
+    assignees: Annotated[list[PhoneSubject], Length(1, MAX_PHONES)]
 
 
 def hand_out_area_of_unit(
@@ -160,33 +144,13 @@ def _hand_out_order() -> list[SQLColumnExpression[Any]]:
     ]
 
 
-def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> TakeBackResponse:
-    """Release a volunteer's areas, for example after an officer has withdrawn a phone's access.
-
-    If the officer also voids the phone's reports, the areas that it marked as done must be knocked
-    on again. `done_since` is then the time when the phone opened its link.
-    """
+def take_back_areas(session: Session, tree: Tree, unit: str, assignees: Collection[str]) -> None:
+    """Release the areas that these volunteers have, in and below a unit."""
     now = clock.now()
-    if request.done_since is not None and request.done_since > now:
-        raise invalid("done_since", "The time is in the future. Use the time when access began.")
-    query = (
-        select(AreaAssignment)
-        .order_by(AreaAssignment.id)
-        .where(
-            AreaAssignment.assignee == request.assignee,
-            subtree_condition(AreaAssignment.unit, tree, request.unit),
-        )
+    query = select(AreaAssignment).where(
+        AreaAssignment.assignee.in_(assignees),
+        subtree_condition(AreaAssignment.unit, tree, unit),
+        active_assignment_condition(now),
     )
-    held = session.scalars(query.where(active_assignment_condition(now)).with_for_update()).all()
+    held = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
     release_assignments(session, held, now)
-    if request.done_since is None:
-        return TakeBackResponse(released=len(held), reopened=0)
-    query = query.where(
-        AreaAssignment.release_reason == "done",
-        AreaAssignment.ended_at >= request.done_since.astimezone(UTC),
-    )
-    done = session.scalars(query.with_for_update()).all()
-    # An area is done only while an assignment has the reason `done`, so this makes it free again.
-    for assignment in done:
-        assignment.release_reason = "mistake"
-    return TakeBackResponse(released=len(held), reopened=len(done))

@@ -4,6 +4,7 @@ from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError
+from marshmallow.validate import Length
 
 from infra.core.ids import new_id
 from infra.localisation import clock
@@ -13,6 +14,12 @@ from services.campaign.fields import (
     FIRST_DAY,
     ImpersonalText,
 )
+
+MAX_PHONES = 5000
+"""How many phones one request can name."""
+MAX_DAYS = 100
+
+PhoneSubject = Annotated[str, ImpersonalText(max_length=64)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,28 +61,23 @@ class DeviceVoidRequest(VoidRequest):
     """A request to void (cancel) one phone's reports in a unit and the units below it.
 
     `logged_by` identifies the phone. A door-knocking report counts as the phone's if the area was
-    assigned with that value as its `assignee`.
+    assigned with that value as its `assignee`. `reported_on` lists the days on which the reports
+    arrived.
     """
 
     unit: UnitCode
-    logged_by: Annotated[str, ImpersonalText(max_length=64)]
-    reported_on: Annotated[date, IsoDate(FIRST_DAY)]
+    logged_by: PhoneSubject
+    reported_on: Annotated[list[Annotated[date, IsoDate(FIRST_DAY)]], Length(1, MAX_DAYS)]
 
     def __post_init__(self) -> None:
-        if self.reported_on > clock.today():
+        if max(self.reported_on) > clock.today():
             raise ValidationError(
-                "The day is in the future. Use today's date or an earlier one.", "reported_on"
+                "A day is in the future. Use today's date or an earlier one.", "reported_on"
             )
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidResponse:
-    """The number of voided reports of each kind.
+    """How many of the conversations that the request covers are voided for its reason."""
 
-    `visits` are reports of single doors, and `tallies` are an area's totals for a day.
-    `conversations` excludes the conversation reports that were created from either of these.
-    """
-
-    visits: int
-    tallies: int
     conversations: int

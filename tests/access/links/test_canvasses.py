@@ -113,3 +113,22 @@ def test_phones_are_limited_per_canvass_and_per_member(embedded: System, new_lin
     ]
     assert statuses == [200, 200, 409, 200, 429]
     ok(member.join_canvass(small))
+
+
+def test_ending_a_canvass_revokes_its_links_and_spares_the_next_canvass(
+    embedded: System, device: Device, new_link: NewLink
+) -> None:
+    first, second = (new_link(unit="0763", devices=5) for _ in range(2))
+    for_one_phone = new_link(unit="0763")
+    of_neighbour = new_link(unit="0764", devices=5)
+    subject = ok(device.open(second["token"]))["subject"]
+    path = f"/canvass-links/{first['id']}/end-canvass"
+
+    ended = ok(embedded.call("POST", "access", path, {}))
+    of_next_canvass = new_link(unit="0763", devices=5)
+    repeated = ok(embedded.call("POST", "access", path, {}))
+
+    assert ended == repeated == {"phones": [subject]}
+    links = (first, second, for_one_phone, of_neighbour, of_next_canvass)
+    states = [Device(embedded).preview(link["token"]).json()["state"] for link in links]
+    assert states == ["revoked", "revoked", "open", "open", "open"]

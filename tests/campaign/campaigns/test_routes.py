@@ -234,3 +234,32 @@ def test_unknown_id_is_not_found(campaign: Client) -> None:
 )
 def test_unknown_unit_in_query_is_rejected(campaign: Client, path: str) -> None:
     assert campaign.get(path)[0] == 422
+
+
+def test_campaign_is_created_and_changed_together_with_its_goal(campaign: Client) -> None:
+    body = {"id": str(uuid4()), "unit": "1280", "name": "Våren", "method": "listen"}
+    body |= {"starts_on": str(clock.today()), "target": 100}
+    path = f"/campaigns/{body['id']}"
+
+    def target() -> int:
+        return int(campaign.read(f"{path}/progress?unit=1280")["target"])
+
+    assert campaign.post("/campaigns", body)[0] == 201
+    assert target() == 100
+    assert campaign.call("PATCH", path, {"target": 300, "ends_on": "2015-01-01"})[0] == 422
+    assert target() == 100
+    assert campaign.call("PATCH", path, {"target": 200})[0] == 200
+    assert campaign.post("/campaigns", body)[0] == 200
+    assert target() == 200
+
+
+def test_edit_of_a_list_keeps_what_somebody_else_added(campaign: Client) -> None:
+    body = {"unit": "1280", "name": "Våren", "method": "listen", "starts_on": str(clock.today())}
+    path = f"/campaigns/{campaign.create('/campaigns', body)}"
+
+    def add(*texts: str) -> tuple[int, Any]:
+        return campaign.call("PATCH", path, {"arguments": texts, "earlier": {"arguments": []}})
+
+    add("Fler bussar")
+    assert add("Fler tåg")[1]["arguments"] == ["Fler bussar", "Fler tåg"]
+    assert list(add("a", "b", "c", "d")[1]["errors"]) == ["arguments"]

@@ -149,10 +149,10 @@ def test_topics_from_voided_device_are_subtracted_the_next_day(
     talk(any_database, area_id, "b", "vård")
     talk(any_database, make_assigned_area(any_database), "a", "vård")
     at(MIDNIGHT + SECOND)
-    phone = DeviceVoidRequest(unit="SE", logged_by="stolen", reported_on=START.date(), reason=None)
+    phone = DeviceVoidRequest(unit="SE", logged_by="stolen", reported_on=[START.date()])
 
     with any_database.transaction() as session:
-        device_void.void_in_area(session, area_id, phone)
+        device_void.void_days(session, units.load_tree(session), phone)
 
     assert counts(any_database) == {"skola": 1, "vård": 2}
     at(MIDNIGHT + DAY)

@@ -80,7 +80,7 @@ def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) 
     mistake = phone.post("/conversations", phone.report(300)).json()
     assert phone.post(f"/conversations/{mistake['id']}/void", {"reason": "mistake"}).ok
     assert phone.post("/conversations", phone.report(300)).status_code == 201
-    device = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": str(clock.today())}
+    device = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": [str(clock.today())]}
     phone.as_officer("/conversations/void", {**device, "reason": "withdrawn"})
     assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
     assert phone.conversations() == 0
@@ -99,7 +99,7 @@ def test_voided_reports_still_count_towards_daily_report_limit(phone: Phone) -> 
     for size in (250, 250, 250, 246):
         reports = [phone.report(1) for _ in range(size)]
         assert phone.post("/conversations/batch", {"items": reports}).json()["created"] == size
-        day = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": str(clock.today())}
+        day = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": [str(clock.today())]}
         phone.as_officer("/conversations/void", {**day, "reason": "mistake"})
     assert phone.causes(phone.door(tallied, None, "declined")) == [None]
     queue = [phone.door(tallied, None, "declined"), {**repeat, "id": str(uuid4())}]
@@ -216,8 +216,16 @@ def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
     phone.as_officer(f"/areas/{others}/assignments", assignment)
     assert phone.causes(phone.door(finished, None, "no_answer")) == [None]
     assert phone.post(f"/areas/{finished}/release", {"reason": "done"}).ok
-    request = {"unit": phone.unit, "assignee": phone.subject}
-    assert phone.as_officer("/areas/take-back", request) == {"released": 1, "reopened": 0}
-    request["done_since"] = since
-    assert phone.as_officer("/areas/take-back", request) == {"released": 0, "reopened": 1}
+
+    def statuses_of_areas() -> list[str]:
+        paths = [f"/areas/{area_id}" for area_id in (finished, held, others)]
+        return [system.call("GET", "campaign", path).json()["status"] for path in paths]
+
+    phone.as_officer("/areas/take-back", {"unit": phone.unit, "assignees": ["7", phone.subject]})
+    assert statuses_of_areas() == ["done", "free", "assigned"]
+    phones = [{"subject": phone.subject, "since": since}]
+    request = {"unit": phone.unit, "phones": phones, "voids_reports": False, "frees_areas": True}
+    phone.as_officer("/phones/clear-up", request)
+    assert statuses_of_areas() == ["done", "free", "assigned"]
+    phone.as_officer("/phones/clear-up", request | {"voids_reports": True})
     assert {phone.hand_out().json()["area_id"] for _ in range(2)} == {finished, held}

@@ -6,10 +6,11 @@ from uuid import uuid4
 import pytest
 
 from infra.database import Database
+from infra.domain.organisation import units
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.campaign.areas.summaries import get_area_summary
-from services.campaign.door_knocking.device_void import void_in_area
+from services.campaign.door_knocking.device_void import void_days
 from services.campaign.door_knocking.results import DoorResultsResponse, door_results
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, TallyRequest
 from services.campaign.door_knocking.tallies import log_tally
@@ -49,7 +50,7 @@ def play_canvass(database: Database) -> DeviceVoidRequest:
         log_tally(session, load_tree(session), get_area_summary(session, tallied), tally)
         make_conversation(session, held_on=ON, logged_by=None, count=5, topics=["vård"])
         make_conversation(session, held_on=ON, arena="phone")
-    return DeviceVoidRequest(unit="1280", logged_by="a", reported_on=clock.today())
+    return DeviceVoidRequest(unit="1280", logged_by="a", reported_on=[clock.today()])
 
 
 def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database) -> None:
@@ -107,9 +108,8 @@ def test_topics_appear_and_leave_only_at_midnight(
     assert topics_on(0) == []
     assert topics_on(1) == [("vård", 5), ("skola", 1)]
 
-    area = results(database).reporters[1].areas[0]
     with database.transaction() as session:
-        void_in_area(session, area.id, request)
+        void_days(session, units.load_tree(session), request)
 
     assert [reporter.logged_by for reporter in results(database).reporters] == [None, "b"]
     assert topics_on(1) == [("vård", 5), ("skola", 1)]

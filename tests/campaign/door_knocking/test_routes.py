@@ -163,7 +163,7 @@ def test_visits_can_be_voided_individually_or_by_device(
     volunteer = campaign.token(REPORT, "1280", subject="undone")
     voided = [campaign.report(undo, token=volunteer) for _ in range(2)]
     _, doors = campaign.get(f"/areas/{areas['undone']}/next")
-    device = {"unit": "1280", "logged_by": "undone", "reported_on": clock.today().isoformat()}
+    device = {"unit": "1280", "logged_by": "undone", "reported_on": [clock.today().isoformat()]}
     rest = [campaign.post("/conversations/void", device) for _ in range(2)]
     _, progress = campaign.get(f"/areas/{areas['undone']}")
 
@@ -171,8 +171,8 @@ def test_visits_can_be_voided_individually_or_by_device(
     assert elsewhere["type"] == "forbidden"
     assert [result["status"] for result in voided] == ["created", "exists"]
     assert [door["door"] for door in doors["doors"]] == ["a"]
-    counts = {"tallies": 0, "conversations": 0}
-    assert rest == [(200, {"visits": 1, **counts}), (200, {"visits": 0, **counts})]
+    # The conversation that the volunteer undid was voided for another reason.
+    assert rest == [(200, {"conversations": 1})] * 2
     assert [round_total["doors"] for round_total in progress["rounds"]] == [0]
     assert campaign.post("/conversations/void", device, unit="0180")[0] == 403
 

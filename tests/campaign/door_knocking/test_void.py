@@ -10,7 +10,6 @@ Conversations are counted in two places, which must agree: in the campaign's pro
 A *device* is a volunteer's phone. An officer can void all that one device reported on one day.
 """
 
-from collections import Counter
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID, uuid4
@@ -20,21 +19,23 @@ from sqlalchemy import select
 
 from infra.database import Database
 from infra.domain.organisation import units
+from infra.localisation import clock
 from services.campaign.conversations.corrections import correct_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import log_conversation
-from services.campaign.door_knocking.device_void import (
-    list_areas_of_device,
-    void_in_area,
-    void_remaining_conversations,
-)
+from services.campaign.door_knocking.device_void import void_days
 from services.campaign.door_knocking.schemas import DeviceVoidRequest
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.door_knocking.void import (
     lock_report,
     void_conversation_and_visit,
     void_tally,
+)
+from services.campaign.door_knocking.withdrawn_phones import (
+    ClearUpRequest,
+    WithdrawnPhone,
+    clear_up,
 )
 from tests.campaign.factories.campaigns import make_campaign, todays_report
 from tests.campaign.factories.outbox import published_events
@@ -223,17 +224,6 @@ class DeviceAreas(NamedTuple):
     with_tally: UUID
 
 
-class Voided(NamedTuple):
-    """How many reports of each kind were voided. `conversations` were reported outside areas."""
-
-    in_areas: Counter[str]
-    conversations: int
-
-
-NOTHING_VOIDED = Voided(in_areas=Counter(), conversations=0)
-ONE_OF_EACH_KIND_VOIDED = Voided(in_areas=Counter(visits=1, tallies=1), conversations=1)
-
-
 def report_conversation(database: Database, campaign_id: UUID, device: str, unit: str) -> None:
     """Report one conversation today, outside any area."""
     report = todays_report(
@@ -257,19 +247,13 @@ def report_three_conversations(database: Database, campaign_id: UUID, device: st
     return areas
 
 
-def void_device_in_skane(database: Database, device: str, reported_on: date) -> Voided:
-    """Void what the device reported in Skåne on that day, in the same steps as the route."""
+def void_device_in_skane(database: Database, device: str, *days: date) -> int:
+    """Void what the device reported in Skåne on these days. Return how many conversations."""
     request = DeviceVoidRequest(
-        unit="skane", logged_by=device, reported_on=reported_on, reason="withdrawn"
+        unit="skane", logged_by=device, reported_on=list(days), reason="withdrawn"
     )
-    in_areas: Counter[str] = Counter()
     with database.transaction() as session:
-        tree = units.load_tree(session)
-        for area_id in list_areas_of_device(session, tree, request):
-            in_areas += void_in_area(session, area_id, request)
-        batch_size = 50
-        conversations = void_remaining_conversations(session, tree, request, batch_size)
-    return Voided(in_areas=in_areas, conversations=conversations)
+        return void_days(session, units.load_tree(session), request).conversations
 
 
 def test_voiding_device_reverts_each_kind_of_report_once(
@@ -277,11 +261,11 @@ def test_voiding_device_reverts_each_kind_of_report_once(
 ) -> None:
     areas = report_three_conversations(database, campaign_id, device="lost")
 
-    first_try = void_device_in_skane(database, device="lost", reported_on=TODAY)
-    retry = void_device_in_skane(database, device="lost", reported_on=TODAY)
+    first_try = void_device_in_skane(database, "lost", TODAY - DAY, TODAY)
+    retry = void_device_in_skane(database, "lost", TODAY)
 
-    assert first_try == ONE_OF_EACH_KIND_VOIDED
-    assert retry == NOTHING_VOIDED
+    assert first_try == 3
+    assert retry == 3
     assert round_totals(database, areas.with_visit) == [EMPTY_ROUND]
     assert round_totals(database, areas.with_tally) == [EMPTY_ROUND]
     assert conversation_totals(database, campaign_id) == ConversationTotals(
@@ -292,9 +276,9 @@ def test_voiding_device_reverts_each_kind_of_report_once(
 def test_voiding_device_is_limited_to_given_day(database: Database, campaign_id: UUID) -> None:
     report_three_conversations(database, campaign_id, device="lost")
 
-    voided = void_device_in_skane(database, device="lost", reported_on=TODAY - DAY)
+    voided = void_device_in_skane(database, "lost", TODAY - DAY, TODAY - 3 * DAY)
 
-    assert voided == NOTHING_VOIDED
+    assert voided == 0
     assert conversation_totals(database, campaign_id) == ConversationTotals(
         in_campaign=3, in_events=3
     )
@@ -307,9 +291,9 @@ def test_voiding_device_is_limited_to_given_device(database: Database, campaign_
         in_campaign=6, in_events=6
     )
 
-    voided = void_device_in_skane(database, device="lost", reported_on=TODAY)
+    voided = void_device_in_skane(database, "lost", TODAY)
 
-    assert voided == ONE_OF_EACH_KIND_VOIDED
+    assert voided == 3
     assert round_totals(database, other_areas.with_visit) == [ROUND_WITH_ONE_CONVERSATION]
     assert conversation_totals(database, campaign_id) == ConversationTotals(
         in_campaign=3, in_events=3
@@ -320,9 +304,30 @@ def test_voiding_device_is_limited_to_given_district(database: Database, campaig
     report_three_conversations(database, campaign_id, device="lost")
     report_conversation(database, campaign_id, device="lost", unit=STOCKHOLM)
 
-    voided = void_device_in_skane(database, device="lost", reported_on=TODAY)
+    voided = void_device_in_skane(database, "lost", TODAY)
 
-    assert voided == ONE_OF_EACH_KIND_VOIDED
+    assert voided == 3
     assert conversation_totals(database, campaign_id) == ConversationTotals(
         in_campaign=1, in_events=1
     )
+
+
+@pytest.mark.parametrize(("voids_reports", "left"), [(True, 3), (False, 9)])
+def test_clearing_up_voids_the_reports_of_every_withdrawn_phone(
+    database: Database, campaign_id: UUID, voids_reports: bool, left: int
+) -> None:
+    for device in ("lost", "stolen", "other"):
+        report_three_conversations(database, campaign_id, device)
+    phones = [
+        WithdrawnPhone(subject="lost", since=clock.now() - 2 * DAY),
+        WithdrawnPhone(subject="stolen", since=clock.now()),
+    ]
+    request = ClearUpRequest(
+        unit="skane", phones=phones, voids_reports=voids_reports, frees_areas=True
+    )
+
+    for _ in range(2):
+        with database.transaction() as session:
+            assert clear_up(session, units.load_tree(session), request).conversations == 9 - left
+
+    assert conversation_totals(database, campaign_id) == ConversationTotals(left, left)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.database import Created
 from infra.domain.organisation import units
 from services.campaign.campaigns.campaigns import Campaign, create_campaign
-from services.campaign.campaigns.schemas import CampaignRequest
+from services.campaign.campaigns.schemas import NewCampaignRequest
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation
 from services.campaign.conversations.workplaces.schemas import WorkplaceRequest
@@ -36,9 +36,9 @@ def submit_campaign(session: Session, **changes: Any) -> Created[Campaign]:
     return Created(session.get_one(Campaign, created.value.id), is_new=created.is_new)
 
 
-def campaign_request(**changes: Any) -> CampaignRequest:
+def campaign_request(**changes: Any) -> NewCampaignRequest:
     """Build a request to create a campaign."""
-    request = CampaignRequest(
+    request = NewCampaignRequest(
         id=uuid4(),
         unit="SE",
         name="Höstens samtal",

@@ -235,6 +235,7 @@ EXAMPLES = {
         lambda seeded: {"token": seeded.access.link()["token"], "id": str(uuid4())},
         replay="harmless",
     ),
+    "access POST /canvass-links/{link_id}/end-canvass": Example(empty, replay="harmless"),
     "access POST /canvass-links/{link_id}/revoke": Example(empty, replay="harmless"),
     "access POST /me/canvasses/join": Example(_own_canvass, replay="differs"),
     "access POST /me/passkeys": Example(

@@ -433,6 +433,26 @@ def _phone_report(seeded: SeededData) -> Body:
     }
 
 
+def _existing_area(seeded: SeededData) -> Body:
+    area = _area(seeded)
+    change = {name: area[name] for name in ("name", "entrances", "door_count", "mode")}
+    return {"area_id": seeded.campaign.area(), **change}
+
+
+def _area_import(seeded: SeededData) -> Body:
+    area = _area(seeded)
+    return {
+        **{name: area[name] for name in ("unit", "district", "campaign_id")},
+        "areas": [{name: area[name] for name in ("id", "name", "mode", "entrances", "polygon")}],
+        "existing": _existing_area(seeded),
+    }
+
+
+def _area_moves(seeded: SeededData) -> Body:
+    move = {"earlier_campaign_id": seeded.campaign.campaign_id, "campaign_id": None}
+    return {"unit": seeded.home, "moves": [{"area_id": seeded.campaign.area(), **move}]}
+
+
 def _campaign(seeded: SeededData) -> Body:
     return {
         "id": str(uuid4()),
@@ -443,6 +463,7 @@ def _campaign(seeded: SeededData) -> Body:
         "ends_on": str(TOMORROW),
         "topics": ["skola", "vård"],
         "text": "Fråga vad som är viktigt.",
+        "target": 100,
     }
 
 
@@ -519,9 +540,28 @@ EXAMPLES = {
         conflict={"label": "Ett annat slag"},
     ),
     "campaign POST /areas": Example(_area, conflict={"name": "Ett annat"}),
+    "campaign POST /areas/campaigns": Example(_area_moves, replay="harmless"),
+    "campaign POST /areas/import": Example(_area_import, replay="harmless"),
+    "campaign POST /areas/import/void": Example(
+        lambda seeded: {
+            "unit": seeded.home,
+            "area_ids": [seeded.campaign.area()],
+            "existing": _existing_area(seeded),
+        },
+        replay="harmless",
+    ),
+    "campaign POST /phones/clear-up": Example(
+        lambda seeded: {
+            "unit": seeded.home,
+            "phones": [{"subject": "v-lost", "since": f"{RECENT}T10:00:00Z"}],
+            "voids_reports": True,
+            "frees_areas": True,
+        },
+        replay="harmless",
+    ),
     "campaign POST /areas/hand-out": Example(_hand_out, conflict={"mode": "tally"}),
     "campaign POST /areas/take-back": Example(
-        lambda seeded: {"unit": seeded.home, "assignee": "v-lost"}, replay="harmless"
+        lambda seeded: {"unit": seeded.home, "assignees": ["v-lost"]}, replay="harmless"
     ),
     "campaign DELETE /areas/{area_id}": Example(replay="differs"),
     "campaign PATCH /areas/{area_id}": Example(
@@ -615,7 +655,7 @@ EXAMPLES = {
         lambda seeded: {
             "unit": seeded.home,
             "logged_by": "v-lost",
-            "reported_on": str(TODAY),
+            "reported_on": [str(TODAY)],
             "reason": "withdrawn",
         },
         replay="harmless",

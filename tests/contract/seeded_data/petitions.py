@@ -115,5 +115,5 @@ EXAMPLES = {
     "membership POST /signatures/preview": Example(_preview, replay="harmless"),
     "membership POST /signatures/lookup": Example(_link, replay="harmless"),
     "membership POST /signatures/withdraw": Example(_link, replay="harmless"),
-    "membership POST /signatures/{signature_id}/remove": Example(empty, replay="differs"),
+    "membership DELETE /signatures/{signature_id}": Example(replay="differs"),
 }

@@ -119,3 +119,23 @@ def test_district_reaches_all_areas_with_their_branches(page: Page, embedded: Sy
     expect(page.get_by_text("Visar 2 av 3")).to_be_visible()
     click(page, "Visa fler")
     expect(row_of(page, "Områden", "Ragunda")).to_have_count(3)
+
+
+def test_old_form_shows_the_addresses_that_were_saved_since(page: Page, embedded: System) -> None:
+    first, second = ({"label": f"Ågatan {number}", "floors": 2, "doors": 2} for number in (1, 2))
+    area = {"unit": "0862", "name": "Byn", "entrances": [first]}
+    path = f"/areas/{embedded.call('POST', 'campaign', '/areas', area).json()['id']}"
+    sign_in(page, embedded, "programme_officer", "0862")
+    page.goto(f"/doors{path}")
+    dialog = page.get_by_role("dialog")
+    click(page, "Ändra")
+    dialog.get_by_label("Våningar").fill("3")
+    assert embedded.call("PATCH", "campaign", path, {"entrances": [first, second]}).ok
+
+    click(dialog, "Spara området")
+    expect(dialog.get_by_role("alert")).to_contain_text("Ågatan 1; Ågatan 2")
+    click(dialog, "Spara området")
+
+    expect(dialog).to_have_count(0)
+    stored = embedded.call("GET", "campaign", path).json()["entrances"]
+    assert stored == [first | {"floors": 3}, second]

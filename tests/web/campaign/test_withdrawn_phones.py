@@ -50,13 +50,13 @@ def test_withdrawal_voids_reports_and_frees_areas(
     dialog.get_by_label("Stryk rapporterna").check()
     check_accessibility(page)
     click(dialog, "Bekräfta")
-    expect(page.get_by_text("Strukna rapporter: 1. Frigjorda områden: 1.")).to_be_visible()
+    expect(page.get_by_text("Rapporterna är strukna, med 100 samtal.")).to_be_visible()
     assert conversations_on_board(embedded, UNIT) == 200
     assert count_free_areas(embedded) == 1
     click(phones.first, "Städa upp")
     dialog.get_by_label("Stryk rapporterna").check()
     dialog.get_by_label("Alla 3 telefoner").check()
     click(dialog, "Bekräfta")
-    expect(page.get_by_text("Strukna rapporter: 2. Frigjorda områden: 2.")).to_be_visible()
+    expect(page.get_by_text("Rapporterna är strukna, med 300 samtal.")).to_be_visible()
     assert conversations_on_board(embedded, UNIT) == 0
     assert count_free_areas(embedded) == 3

@@ -22,15 +22,15 @@ import { renderOutline } from "../../canvass/outline.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, descriptionList, emptyState, itemList, messagePage, page, tag } from "../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast } from "../../ui/mutation.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
 import { loadStyles } from "../../ui/render.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { unitName } from "../../ui/unit_name.js";
 import { buildUrl } from "../../ui/url.js";
-import { openAreaForm } from "./area_form.js";
+import { changeArea } from "./area_form.js";
 import { renderFigures } from "./figures.js";
-import { describeFloors } from "./floors.js";
+import { describeFloors, MAX_AREA_DOORS } from "./floors.js";
 import { openAddressForm } from "./import/addresses.js";
 import { phoneName } from "./phone_name.js";
 import { beginRound, formatShortInstant, renderAreaStatusTag, reopen, takeBack } from "./status.js";
@@ -41,16 +41,13 @@ await loadStyles(new URL("doors.css", import.meta.url));
 /** @typedef {Campaign["AreaWithRoundsResponse"]} AreaWithRounds */
 /** @typedef {Campaign["AreaAssignmentResponse"]} Assignment */
 
-/** The server allows no more doors at an area's addresses, so one request gets them all. */
-const MAX_DOORS = 1000;
-
 /** @type {Screen} */
 export default function areaPage({ path: { id = "" } }) {
   const path = { area_id: id };
   const areaResource = createResource(() => get("/campaign/areas/{area_id}", { path }));
   const assignments = createResource(() => getAll("/campaign/areas/{area_id}/assignments", { path }));
   const doorsToKnock = createResource(() =>
-    get("/campaign/areas/{area_id}/next", { path, query: { limit: MAX_DOORS } }),
+    get("/campaign/areas/{area_id}/next", { path, query: { limit: MAX_AREA_DOORS } }),
   );
   const back = { label: t("tab.doors"), href: buildUrl("/doors") };
   const assignmentTable = createAssignmentTable();
@@ -80,18 +77,21 @@ export default function areaPage({ path: { id = "" } }) {
       subtitle: area && unitName(area.unit),
       tabTitle: t("doors.area"),
       back,
-      actions: area && renderEditButton(area),
+      actions: area && renderEditButton(area, () => areaResource.value ?? area),
       menuItems: [canDelete && button(t("doors.delete"), () => deleteArea(area), { isDestructive: true })],
     };
     return page(heading, renderResource(areaResource, renderContent));
   };
 }
 
-/** @param {Area} area */
-function renderEditButton(area) {
+/**
+ * @param {Area} area
+ * @param {() => Area} latestArea
+ */
+function renderEditButton(area, latestArea) {
   // A page has one primary button. Unless the area is free, it is among the status buttons.
   const variant = area.status === "free" ? "primary" : "secondary";
-  return button(t("doors.change"), () => openAreaForm(area.unit, area), { icon: "pencil", variant });
+  return button(t("doors.change"), () => changeArea(latestArea), { icon: "pencil", variant });
 }
 
 /** @param {Area} area */
@@ -219,6 +219,6 @@ async function deleteArea({ id, name }) {
   };
   await confirmAndMutate(question, async () => {
     await remove("/campaign/areas/{area_id}", { path: { area_id: id } });
-    await navigateWithToast(buildUrl("/doors"), t("doors.deleted"));
+    return { successMessage: t("doors.deleted"), goTo: buildUrl("/doors") };
   });
 }

@@ -13,11 +13,13 @@
  */
 
 /** @import { Fields, Values } from "../../ui/fields.js" */
+/** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { Area } from "./status.js" */
 import { get, getAll, patch, post, remove } from "../../api/client.js";
-import { ApiError, newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/campaign.js";
+import { ApiError } from "../../api/requests.js";
 import { ValidationError } from "../../ui/errors.js";
-import { diffValues, openFormDialog } from "../../ui/form.js";
+import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { rerender } from "../../ui/render.js";
@@ -27,18 +29,34 @@ import { t } from "./texts/index.js";
 /** Whether the installation has a server for map tiles. Without one, no border can be drawn. */
 const canDrawBorders = document.querySelector("meta[name=map-tiles]") !== null;
 
-/**
- * @param {string} unit The code of the part of the party, such as a branch, to which the area belongs.
- * @param {Area} [area] The area to change. Without it, the form creates one.
- */
-export function openAreaForm(unit, area) {
-  const form = new AreaForm(unit, area);
+/** @param {AreaForm} form */
+const presentationOf = (form) => ({
+  isWide: true,
+  submitLabel: t("doors.save_area"),
+  limits: limits.AreaRequest,
+  fields: (/** @type {Fields} */ fields) => form.render(fields),
+});
+
+/** @param {string} unit The code of the part of the party, such as a branch, to which the area belongs. */
+export function createArea(unit) {
+  const form = new AreaForm(unit);
   return openFormDialog({
-    title: area ? t("doors.change_title", { name: area.name }) : t("doors.new_area"),
-    isWide: true,
-    submitLabel: t("doors.save_area"),
-    fields: (fields) => form.render(fields),
-    save: (values) => form.save(values).catch((error) => form.rethrowAsFieldError(error)),
+    ...presentationOf(form),
+    title: t("doors.new_area"),
+    save: (values) => form.create(values),
+    change: (values, first) => form.change(values, first),
+  });
+}
+
+/** @param {() => Area} latestArea Returns the area as the page has it. */
+export function changeArea(latestArea) {
+  const { unit, name } = latestArea();
+  const form = new AreaForm(unit, latestArea);
+  return openFormDialog({
+    ...presentationOf(form),
+    title: t("doors.change_title", { name }),
+    change: (values, first) => form.change(values, first),
+    formatError: (error) => form.describeNewerAddresses(error),
   });
 }
 
@@ -60,8 +78,28 @@ function readEntranceRow(values, index) {
   return entrance;
 }
 
+/** @param {number} count */
+const indexesUpTo = (count) => [...Array(count).keys()];
+
+/**
+ * @param {Values} values
+ * @returns {Campaign["AreaChange"]}
+ */
+function readDoors(values) {
+  if (values.get("has_only_door_count")) {
+    return { door_count: values.number("door_count") || null, entrances: [], mode: "tally" };
+  }
+  const entrances = indexesUpTo(values.get("entrance_count")).map((index) => readEntranceRow(values, index));
+  const mode = values.isChecked("mode") ? "visits" : "tally";
+  const areAllCounted = entrances.every((entrance) => "floors" in entrance);
+  if (mode === "visits" && !areAllCounted) throw new ValidationError({ mode: t("doors.count_first") });
+  return { entrances, mode };
+}
+
+/** @param {Values} values */
+const readArea = (values) => ({ ...readDoors(values), name: values.text("name"), polygon: values.get("polygon") });
+
 class AreaForm {
-  newAreaId = newId();
   /**
    * The module that draws the map, while the map is open. Null while it is closed.
    *
@@ -72,14 +110,15 @@ class AreaForm {
 
   /**
    * @param {string} unit
-   * @param {Area} [area]
+   * @param {() => Area} [latestArea]
    */
-  constructor(unit, area) {
+  constructor(unit, latestArea) {
     this.unit = unit;
-    this.area = area;
-    this.entranceCount = area?.entrances.length || 1;
-    /** Whether the form asks for a total of doors instead of entrances. */
-    this.hasOnlyDoorCount = area?.entrances.length === 0;
+    this.latestArea = latestArea;
+  }
+
+  get area() {
+    return this.latestArea?.();
   }
 
   /** @param {Partial<AreaForm>} changes */
@@ -88,18 +127,17 @@ class AreaForm {
     rerender();
   }
 
-  entranceIndexes() {
-    return [...Array(this.entranceCount).keys()];
-  }
-
   /** @param {Fields} fields */
   render(fields) {
-    const listsEntrances = !this.hasOnlyDoorCount;
+    const storedCount = this.area?.entrances.length;
+    const entranceCount = fields.state("entrance_count", storedCount || 1).value;
+    const listsEntrances = !fields.state("has_only_door_count", storedCount === 0).value;
+    const renderRows = () => indexesUpTo(entranceCount).map((index) => this.renderEntranceRow(fields, index));
     return html`
       ${this.renderNameField(fields)}
-      ${listsEntrances ? this.renderEntranceRows(fields) : this.renderDoorCountField(fields)}
+      ${listsEntrances ? renderRows() : this.renderDoorCountField(fields)}
       ${listsEntrances ? html`<p class="soft">${t("doors.per_floor_hint")}</p>` : nothing}
-      <div class="buttons">${this.renderEntranceButtons()}</div>
+      <div class="buttons">${this.renderEntranceButtons(fields, entranceCount, !listsEntrances)}</div>
       ${listsEntrances ? this.renderModeField(fields) : nothing}
       ${canDrawBorders ? this.renderBorderField(fields) : nothing}`;
   }
@@ -108,7 +146,6 @@ class AreaForm {
   renderNameField(fields) {
     return fields.input("name", t("doors.name"), {
       value: this.area?.name,
-      maxLength: 200,
       hint: t("doors.name_hint"),
       errorMessage: t("doors.invalid_text"),
     });
@@ -118,13 +155,8 @@ class AreaForm {
   renderDoorCountField(fields) {
     // A border is enough to describe an area. If the field is then left empty, the number of doors stays unknown.
     const hasBorder = Boolean(this.area?.polygon ?? this.shownMap);
-    const options = { type: "number", min: 1, max: 100_000, value: this.area?.door_count, isOptional: hasBorder };
+    const options = { type: "number", value: this.area?.door_count, isOptional: hasBorder };
     return fields.input("door_count", t("doors.door_count"), options);
-  }
-
-  /** @param {Fields} fields */
-  renderEntranceRows(fields) {
-    return this.entranceIndexes().map((index) => this.renderEntranceRow(fields, index));
   }
 
   /**
@@ -136,8 +168,8 @@ class AreaForm {
     const stored = this.area?.entrances[index] ?? {};
     // An address that was imported without its doors may stay uncounted.
     const isOptional = Boolean(stored.label) && !stored.floors;
-    const labelOptions = { value: stored.label, maxLength: 100, errorMessage: t("doors.invalid_text") };
-    const floorsOptions = { type: "number", min: 1, max: 50, value: stored.floors, isOptional };
+    const labelOptions = { ...limits.Entrance.label, value: stored.label, errorMessage: t("doors.invalid_text") };
+    const floorsOptions = { ...limits.Entrance.floors, type: "number", value: stored.floors, isOptional };
     const doorsOptions = { value: formatDoorsPerFloor(stored), isOptional };
     return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
       ${fields.input(`entrances.${index}.label`, t("doors.address"), labelOptions)}
@@ -146,12 +178,18 @@ class AreaForm {
     </div>`;
   }
 
-  /** Renders the buttons that add an entrance, remove the last one, and switch between entrances and a total. */
-  renderEntranceButtons() {
-    const { area, hasOnlyDoorCount, entranceCount } = this;
-    const addEntrance = () => this.update({ entranceCount: entranceCount + 1 });
-    const removeEntrance = () => this.update({ entranceCount: entranceCount - 1 });
-    const switchKind = () => this.update({ hasOnlyDoorCount: !hasOnlyDoorCount });
+  /**
+   * Renders the buttons that add an entrance, remove the last one, and switch between entrances and a total.
+   *
+   * @param {Fields} fields
+   * @param {number} entranceCount
+   * @param {boolean} hasOnlyDoorCount Whether the form asks for a total of doors instead of entrances.
+   */
+  renderEntranceButtons(fields, entranceCount, hasOnlyDoorCount) {
+    const { area } = this;
+    const addEntrance = () => fields.set("entrance_count", entranceCount + 1);
+    const removeEntrance = () => fields.set("entrance_count", entranceCount - 1);
+    const switchKind = () => fields.set("has_only_door_count", !hasOnlyDoorCount);
     const canAdd = !hasOnlyDoorCount;
     const canRemove = !hasOnlyDoorCount && entranceCount > 1;
     // A new area can do without addresses only if a map can tell where it is. A stored area keeps the addresses it has.
@@ -173,20 +211,26 @@ class AreaForm {
   renderBorderField(fields) {
     // The map is no ordinary input, so the field is declared in order to get an id and a place for its error.
     const field = fields.declare("polygon", t("doors.border"), { errorMessage: t("doors.invalid_border") });
+    const storedBorder = this.area?.polygon ?? null;
+    const border = fields.state("polygon", storedBorder);
     if (this.shownMap) {
-      const closeMap = () => this.update({ shownMap: null });
+      const closeMap = () => {
+        border.set(storedBorder);
+        this.update({ shownMap: null });
+      };
       const closeButton = button(t("doors.without_map"), closeMap, { variant: "tertiary" });
       return html`${field.error}${this.shownMap.renderEditor(field.id, closeButton)}`;
     }
     const failure = html`<p class="ds-alert" data-color="warning" role="alert">${t("doors.no_map")}</p>`;
     return html`
       <div class="buttons">
-        ${button(t("doors.draw"), () => this.openMap(), { icon: "map-pin" })}<span class="soft">${t("doors.map_about")}</span>
+        ${button(t("doors.draw"), () => this.openMap(border.set), { icon: "map-pin" })}<span class="soft">${t("doors.map_about")}</span>
       </div>
       ${this.hasMapFailedToLoad ? failure : nothing}`;
   }
 
-  async openMap() {
+  /** @param {(polygon: Campaign["GeoPolygon"] | null) => void} onChange */
+  async openMap(onChange) {
     const loading = Promise.all([import("./map.js"), getAll("/campaign/areas", { query: { unit: this.unit } })]);
     const loaded = await loading.catch(() => null);
     if (!loaded) return this.update({ shownMap: null, hasMapFailedToLoad: true });
@@ -194,49 +238,48 @@ class AreaForm {
     // Render first, because `showBorder` needs the map's element on the page.
     this.update({ shownMap: map, hasMapFailedToLoad: false });
     const neighbours = areas.filter(({ id }) => id !== this.area?.id);
-    map.showBorder(this.area?.polygon, neighbours);
-  }
-
-  /**
-   * @param {Values} values
-   * @returns {Campaign["AreaChange"]}
-   */
-  readDoors(values) {
-    if (this.hasOnlyDoorCount) return { door_count: values.number("door_count") || null };
-    const entrances = this.entranceIndexes().map((index) => readEntranceRow(values, index));
-    const mode = values.isChecked("mode") ? "visits" : "tally";
-    const areAllCounted = entrances.every((entrance) => "floors" in entrance);
-    if (mode === "visits" && !areAllCounted) throw new ValidationError({ mode: t("doors.count_first") });
-    return { entrances, mode };
-  }
-
-  /** Returns undefined if the map is closed, which leaves a stored border as it is. */
-  readBorder() {
-    if (!this.shownMap) return undefined;
-    const polygon = this.shownMap.finishAndReadBorder();
-    if (!polygon) throw new ValidationError({ polygon: t("doors.invalid_border") });
-    return polygon;
+    map.showBorder(this.area?.polygon, neighbours, onChange);
   }
 
   /** @param {Values} values */
-  async save(values) {
-    const polygon = this.readBorder();
-    const body = { ...this.readDoors(values), name: values.text("name"), polygon };
-    const successMessage = t("doors.saved", { name: body.name });
-    const path = { area_id: this.area?.id ?? this.newAreaId };
-    if (!this.area) {
-      await post("/campaign/areas", { body: { ...body, id: this.newAreaId, unit: this.unit } });
-      return { successMessage, undo: () => remove("/campaign/areas/{area_id}", { path }) };
-    }
-    const { name, door_count, entrances, mode } = this.area;
-    /** @type {Campaign["AreaChange"]} */
-    const stored = { name, door_count, entrances, mode, polygon: this.area.polygon };
-    // `changes` has the new values of the fields that differ, and `earlier` their old values.
-    const { changes, earlier } = diffValues(stored, /** @type {Campaign["AreaChange"]} */ (body));
+  checkBorder(values) {
+    if (this.shownMap && !values.get("polygon")) throw new ValidationError({ polygon: t("doors.invalid_border") });
+  }
+
+  /** @param {Values} values */
+  async create(values) {
+    this.checkBorder(values);
+    const body = { ...readArea(values), id: values.id, unit: this.unit };
+    await post("/campaign/areas", { body }).catch((error) => this.rethrowAsFieldError(error));
+    const undo = () => remove("/campaign/areas/{area_id}", { path: { area_id: body.id } });
+    return { successMessage: t("doors.saved", { name: body.name }), undo };
+  }
+
+  /** @type {(values: Values, first?: MutationResult) => Promise<MutationResult>} */
+  async change(values, first) {
+    this.checkBorder(values);
+    const path = { area_id: this.area?.id ?? values.id };
+    const { name, entrances } = readArea(values);
+    const { changes, earlier } = values.diff(readArea);
     // New entrances make the server recount `door_count`, so the undo must send the old count with the old entrances.
-    const undoBody = earlier.entrances ? { ...earlier, door_count } : earlier;
-    await patch("/campaign/areas/{area_id}", { path, body: changes });
-    return { successMessage, undo: () => patch("/campaign/areas/{area_id}", { path, body: undoBody }) };
+    const stored = first?.stored ?? { door_count: this.area?.door_count };
+    const undoBody = earlier.entrances ? { ...earlier, ...stored, earlier_entrances: entrances } : earlier;
+    const body = { ...changes, earlier_entrances: first ? undefined : earlier.entrances };
+    await patch("/campaign/areas/{area_id}", { path, body }).catch((error) => this.rethrowAsFieldError(error));
+    const undo = () => patch("/campaign/areas/{area_id}", { path, body: undoBody });
+    return { successMessage: t("doors.saved", { name }), undo, stored };
+  }
+
+  /**
+   * Lists the addresses that somebody else has saved, since the form may have too few rows to show them.
+   *
+   * @param {ApiError} error
+   */
+  describeNewerAddresses({ code }) {
+    if (code !== "stale_revision") return undefined;
+    return t("doors.addresses_changed", {
+      addresses: this.area?.entrances.map(({ label }) => label).join("; ") || "–",
+    });
   }
 
   /**
@@ -245,7 +288,7 @@ class AreaForm {
    * @param {unknown} error
    */
   async rethrowAsFieldError(error) {
-    if (!(error instanceof ApiError)) throw error;
+    if (!(error instanceof ApiError) || error.code === "stale_revision") throw error;
     // The entrances as a whole were refused: volunteers are using the old doors, or there are too many. The list has no
     // field of its own, so the error goes in its first row.
     if (error.errors.entrances) {

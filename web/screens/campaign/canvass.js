@@ -7,13 +7,13 @@
 /** @import { Fields } from "../../ui/fields.js" */
 /** @import { Area } from "./status.js" */
 import { getAll, post } from "../../api/client.js";
+import { limits } from "../../api/limits/access.js";
 import { addDays, dayOf, instantOf, timeOf, today } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState } from "../../ui/layout.js";
-import { confirmAndMutate } from "../../ui/mutation.js";
-import { rerender } from "../../ui/render.js";
+import { confirmAndMutate, secondStep } from "../../ui/mutation.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { sharedLink } from "../../ui/share.js";
 import { Table } from "../../ui/table.js";
@@ -63,19 +63,16 @@ function suggestEnd() {
   return soonest < Date.parse(instantOf(today(), USUAL_END)) ? USUAL_END : `${timeOf(soonest).slice(0, 2)}:00`;
 }
 
-/** Returns the function that renders the field for the canvass's end, which says what day that is. */
-function createEndField() {
-  const value = suggestEnd();
-  let time = value;
-  const onChange = (/** @type {string} */ chosen) => {
-    time = chosen || time;
-    rerender();
-  };
-  return (/** @type {Fields} */ fields) => {
-    const hint = t(dayOf(nextInstant(time)) === today() ? "doors.ends_today" : "doors.ends_tomorrow");
-    const errorMessage = t("doors.invalid_until");
-    return fields.input("until", t("doors.until"), { type: "time", value, hint, onChange, errorMessage });
-  };
+/**
+ * Renders the field for the canvass's end, which says what day that is.
+ * @param {Fields} fields
+ * @param {string} suggested
+ */
+function renderEndField(fields, suggested) {
+  const time = fields.values.text("until") || suggested;
+  const hint = t(dayOf(nextInstant(time)) === today() ? "doors.ends_today" : "doors.ends_tomorrow");
+  const errorMessage = t("doors.invalid_until");
+  return fields.input("until", t("doors.until"), { type: "time", value: suggested, hint, errorMessage });
 }
 
 /** @param {Totals} totals */
@@ -134,7 +131,7 @@ export class Canvass {
       const title = t("doors.canvass_until", { time: formatShortInstant(link.until) });
       const actions = [
         button(t("results.title"), buildUrl("/doors/day")),
-        button(t("doors.end"), () => this.#end(), { variant: "tertiary" }),
+        button(t("doors.end"), () => this.#end(link.id), { variant: "tertiary" }),
       ];
       return card({ title, actions }, html`${renderNoFreeAreaWarning(totals)}${this.table.render(phones)}`);
     });
@@ -158,18 +155,24 @@ export class Canvass {
   async #start(until, totals) {
     const earlierLink = this.#created;
     const title = t(until ? "doors.new_code" : "doors.start");
-    const renderEndField = createEndField();
+    const suggestedEnd = suggestEnd();
     await openFormDialog({
       title,
       submitLabel: title,
+      limits: limits.CanvassLinkRequest,
       fields: (f) => html`
         <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
         ${renderNoFreeAreaWarning(totals)}
-        ${until ? nothing : renderEndField(f)}
-        ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
+        ${until ? nothing : renderEndField(f, suggestedEnd)}
+        ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, value: 50 })}`,
       save: async (values) => {
-        const limits = { until: until ?? nextInstant(values.text("until")), devices: values.number("devices") };
-        this.#created = await post("/access/canvass-links", { body: { unit: this.unit, ...limits } });
+        const end = until ?? nextInstant(values.text("until"));
+        const body = { id: values.id, unit: this.unit, until: end, devices: values.number("devices") };
+        const link = await post("/access/canvass-links", { body });
+        // Only the first response has the token.
+        if (!link.token) return { successMessage: t("doors.code_lost"), isIncomplete: true };
+        this.#created = link;
+        return undefined;
       },
     });
     const isSaved = this.#created !== earlierLink;
@@ -182,17 +185,18 @@ export class Canvass {
       () => html`<p>${t("doors.code_about")}</p>${sharedLink(`${location.origin}/start#k=${this.#created?.token}`)}`,
     );
 
-  async #end() {
+  /** @param {string} link_id Any of the canvass's links. */
+  async #end(link_id) {
     const question = { title: t("doors.end_title"), message: t("doors.end_about"), confirmLabel: t("doors.end") };
     await confirmAndMutate(question, async () => {
-      const { links, phones } = await fetchCanvass(this.unit);
-      // The areas go first: if a step fails, the canvass is still there to be ended.
-      for (const { subject } of phones) {
-        await post("/campaign/areas/take-back", { body: { unit: this.unit, assignee: subject } });
-      }
-      for (const { id } of links)
-        await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: id }, body: {} });
-      return { successMessage: t("doors.ended") };
+      const { phones } = await post("/access/canvass-links/{link_id}/end-canvass", { path: { link_id }, body: {} });
+      const done = { successMessage: t("doors.ended") };
+      if (!phones.length) return done;
+      const body = { unit: this.unit, assignees: phones };
+      return secondStep(() => post("/campaign/areas/take-back", { body }), {
+        done,
+        stillToDo: t("doors.ended_with_areas"),
+      });
     });
   }
 }

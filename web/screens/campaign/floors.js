@@ -1,11 +1,14 @@
 /** The doors on an entrance's floors, as people write and read them: `4`, or `1, 3, 2`. */
 
+import { limits } from "../../api/limits/campaign.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Campaign["Entrance"]} Entrance */
 
-const MAX_FLOORS = 50;
-export const MAX_DOORS = 50;
+const MAX_FLOORS = limits.Entrance.floors.max;
+export const MAX_DOORS = limits.Entrance.doors.max;
+/** The server allows no more doors at an area's addresses. */
+export const MAX_AREA_DOORS = 1000;
 
 /**
  * 0 if they are unknown.

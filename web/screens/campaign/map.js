@@ -50,6 +50,11 @@ const neighbours = new Map();
 const state = { border: null, corners: 0, hasTiles: true };
 /** @type {L.Map} */
 let map;
+/**
+ * Gets the border after each change, or null while it has fewer than three corners.
+ * @type {(polygon: Campaign["GeoPolygon"] | null) => void}
+ */
+let onBorderChange = () => {};
 
 /** @param {string} name */
 const readMetaTag = (name) => document.querySelector(`meta[name=${name}]`)?.getAttribute("content") ?? "";
@@ -70,10 +75,16 @@ function createMap() {
     })
     .addTo(map);
   map.on("pm:drawstart", ({ workingLayer }) =>
-    workingLayer.on("pm:vertexadded", () => update({ corners: state.corners + 1 })),
+    workingLayer.on("pm:vertexadded", () => {
+      update({ corners: state.corners + 1 });
+      const canClose = state.corners >= MIN_CORNERS && workingLayer instanceof L.Polyline;
+      reportBorder(canClose ? L.polygon(workingLayer.getLatLngs()) : null);
+    }),
   );
   map.on("pm:create", ({ layer }) => {
-    if (layer instanceof L.Polygon) startEditing(layer);
+    if (!(layer instanceof L.Polygon)) return;
+    startEditing(layer);
+    reportBorder(layer);
   });
   map.on("zoomend", updateLabels);
 }
@@ -91,8 +102,10 @@ const pointsOf = ({ coordinates }) => L.GeoJSON.coordsToLatLngs(coordinates, RIN
  * Shows the border of an area among the others, or begins to draw one. The map must be on the page.
  * @param {Area["polygon"] | undefined} polygon
  * @param {Area[]} areas
+ * @param {typeof onBorderChange} onChange
  */
-export function showBorder(polygon, areas) {
+export function showBorder(polygon, areas, onChange) {
+  onBorderChange = onChange;
   if (!map) createMap();
   map.invalidateSize();
   for (const layer of [...neighbours.values(), state.border]) layer?.remove();
@@ -136,6 +149,7 @@ function updateLabels() {
 function startDrawing() {
   state.border?.remove();
   update({ border: null, corners: 0 });
+  reportBorder(null);
   hideCrossing();
   map.pm.disableDraw();
   const styles = { templineStyle: OWN, hintlineStyle: OWN, pathOptions: OWN };
@@ -149,7 +163,10 @@ const finishDrawing = () => map.fire(FINISH_EVENT);
 function startEditing(layer) {
   map.pm.disableDraw();
   layer.pm.enable({ removeLayerBelowMinVertexCount: false });
-  layer.on("pm:edit", hideCrossing);
+  layer.on("pm:edit", () => {
+    hideCrossing();
+    reportBorder(layer);
+  });
   update({ border: layer });
   hideCrossing();
 }
@@ -160,14 +177,10 @@ function addCornerInCentre() {
   map.fire("mousemove", { latlng }).fire("click", { latlng });
 }
 
-/**
- * Finishes the drawing, and returns the border, or null if it has fewer than three corners.
- * @returns {Campaign["GeoPolygon"] | null}
- */
-export function finishAndReadBorder() {
-  finishDrawing();
-  const geometry = state.border?.toGeoJSON(COORDINATE_DECIMALS).geometry;
-  return geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null;
+/** @param {L.Polygon | null} border */
+function reportBorder(border) {
+  const geometry = border?.toGeoJSON(COORDINATE_DECIMALS).geometry;
+  onBorderChange(geometry?.type === "Polygon" ? { type: "Polygon", coordinates: geometry.coordinates } : null);
 }
 
 /**
@@ -175,6 +188,7 @@ export function finishAndReadBorder() {
  * @param {Area} area
  */
 export function showOverlap(area) {
+  finishDrawing();
   hideCrossing();
   addNeighbour(area);
   const layers = [state.border, neighbours.get(area.id)?.bringToFront()].flatMap((layer) => layer ?? []);

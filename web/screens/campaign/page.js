@@ -22,7 +22,7 @@ import { createPagedResource, createResource, refetchAll, renderResource } from 
 import { Table } from "../../ui/table.js";
 import { loadBranchNames, unitName } from "../../ui/unit_name.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
-import { openAreaForm } from "./area_form.js";
+import { createArea } from "./area_form.js";
 import { Canvass } from "./canvass.js";
 import { renderFigures } from "./figures.js";
 import { openAddressForm } from "./import/addresses.js";
@@ -92,7 +92,7 @@ function renderToolbarButtons(unit, shouldMakeAreas) {
   const pasteAddresses = shouldMakeAreas
     ? button(t("doors.paste"), () => openAddressForm(unit.code), { variant: "primary" })
     : nothing;
-  const newArea = button(t("doors.new_area"), () => openAreaForm(unit.code), { icon: "plus", variant: "tertiary" });
+  const newArea = button(t("doors.new_area"), () => createArea(unit.code), { icon: "plus", variant: "tertiary" });
   // `programme` is the installation's configuration, which need not describe any election districts.
   const electionDistricts = programme.elections
     ? button(t("districts.page"), buildUrl("/doors/districts"), { icon: "map-pin", variant: "tertiary" })

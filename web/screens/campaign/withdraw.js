@@ -13,10 +13,10 @@
 
 /** @import { Values } from "../../ui/fields.js" */
 import { getAll, post } from "../../api/client.js";
-import { addDays, dayOf, formatDay, today } from "../../texts/formats.js";
+import { formatDay } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
-import { runMutation } from "../../ui/mutation.js";
+import { runMutation, secondStep } from "../../ui/mutation.js";
 import { phoneName } from "./phone_name.js";
 import { t } from "./texts/index.js";
 
@@ -59,62 +59,46 @@ export const openWithdrawForm = (session) =>
   });
 
 /**
- * Does what the form says. Every request is idempotent, so after a failure halfway the officer can just submit again.
- *
  * @param {PhoneSession} session
  * @param {Values} values
  */
 async function withdraw(session, values) {
   const isWholeLink = values.isChecked("link");
-  const shouldVoidReports = values.isChecked("reports");
-  const shouldFreeAreas = values.isChecked("areas");
   if (isWholeLink) {
     await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: session.link_id }, body: {} });
   } else {
     // The server also revokes the sessions that the phone's other browsers have on this link.
     await post("/access/sessions/{session_id}/revoke", { path: { session_id: session.id }, body: {} });
   }
+  const hasMoreToDo = values.isChecked("reports") || values.isChecked("areas");
+  if (!hasMoreToDo) return { successMessage: t("phones.withdrawn") };
+  return secondStep(() => clearUp(session, values), {
+    done: ({ conversations }) => {
+      const sentences = [t("phones.withdrawn")];
+      if (values.isChecked("areas")) sentences.push(t("phones.areas_freed"));
+      if (values.isChecked("reports")) sentences.push(t("phones.reports_voided", { count: conversations }));
+      return { successMessage: sentences.join(" ") };
+    },
+    stillToDo: t("phones.still_to_clean_up"),
+  });
+}
+
+/**
+ * Voids the withdrawn phones' reports and frees their areas, as far as the form says.
+ *
+ * @param {PhoneSession} session
+ * @param {Values} values
+ */
+async function clearUp(session, values) {
   // Fetch again, because more phones may have opened the link since the form was opened.
   const firstSessions = await fetchFirstSessions(session);
-  const withdrawnSessions = isWholeLink ? firstSessions.values() : [firstSessions.get(session.subject) ?? session];
-  const counts = { reports: 0, areas: 0 };
-  for (const firstSession of withdrawnSessions) {
-    if (shouldVoidReports) counts.reports += await voidReports(firstSession);
-    if (shouldFreeAreas) counts.areas += await freeAreas(firstSession, { areReportsVoided: shouldVoidReports });
-  }
-  return { successMessage: t("phones.result", counts) };
-}
-
-/**
- * Voids a phone's reports, one day at a time from the day on which it opened the link. Returns how many they were.
- *
- * There are three kinds of report: `visits` (the outcome at one door), `tallies` (an area's totals for a day), and
- * `conversations` with voters.
- *
- * @param {PhoneSession} firstSession
- */
-async function voidReports({ unit, subject, opened_at }) {
-  let count = 0;
-  for (let day = dayOf(opened_at); day <= today(); day = addDays(day, 1)) {
-    const { visits, tallies, conversations } = await post("/campaign/conversations/void", {
-      body: { unit, logged_by: subject, reported_on: day, reason: "withdrawn" },
-    });
-    count += visits + tallies + conversations;
-  }
-  return count;
-}
-
-/**
- * Releases the areas that a phone has now. If its reports are voided, the areas that it has marked as done must be
- * knocked on again, so they are reopened too. Returns how many areas became free.
- *
- * @param {PhoneSession} firstSession
- * @param {{areReportsVoided: boolean}} options
- */
-async function freeAreas({ unit, subject, opened_at }, { areReportsVoided }) {
-  // The server reopens the areas that the phone has marked as done since this time. Null reopens none.
-  const done_since = areReportsVoided ? opened_at : null;
-  const body = { unit, assignee: subject, done_since };
-  const { released, reopened } = await post("/campaign/areas/take-back", { body });
-  return released + reopened;
+  const own = firstSessions.get(session.subject) ?? session;
+  const withdrawn = values.isChecked("link") ? [...firstSessions.values()] : [own];
+  const body = {
+    unit: session.unit,
+    phones: withdrawn.map(({ subject, opened_at }) => ({ subject, since: opened_at })),
+    voids_reports: values.isChecked("reports"),
+    frees_areas: values.isChecked("areas"),
+  };
+  return post("/campaign/phones/clear-up", { body });
 }

@@ -174,16 +174,14 @@ class PetitionEntrypoints(EntrypointsBase):
         return signatures
 
     @http(
-        "POST",
-        "/signatures/<uuid:signature_id>/remove",
+        "DELETE",
+        "/signatures/<uuid:signature_id>",
         ORGANISE,
         handler_authorises=("signature_id",),
         needs_recent_passkey=False,
         change_log_retention=None,
     )
-    def remove_signature(
-        self, session: Session, signature_id: UUID, body: EmptyRequest
-    ) -> EmptyRequest:
+    def remove_signature(self, session: Session, signature_id: UUID) -> EmptyRequest:
         """Delete a signature that is fake, or at the signer's request. This is audit-logged."""
         signature = get_row(session, Signature, signature_id)
         # This also checks that the caller has access to the petition's unit.

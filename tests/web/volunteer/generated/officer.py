@@ -112,8 +112,9 @@ class Officer:
     def void_reports_of_phone(self) -> None:
         subject = self._random.choice(self.subjects)
         reports = [report for report in self._stored_reports() if report.subject == subject]
-        for day in {report.arrived_on for report in reports}:
-            body = {"unit": self.unit, "logged_by": subject, "reported_on": str(day)}
+        days = sorted({str(report.arrived_on) for report in reports})
+        if days:
+            body = {"unit": self.unit, "logged_by": subject, "reported_on": days}
             self.call("POST", "campaign", "/conversations/void", {**body, "reason": "withdrawn"})
         for report in reports:
             report.is_voided_by_officer = True
@@ -152,7 +153,7 @@ class Officer:
         self.causes.add("taken_back")
 
     def take_back_areas_of_phone(self) -> None:
-        body = {"unit": self.unit, "assignee": self._random.choice(self.subjects)}
+        body = {"unit": self.unit, "assignees": [self._random.choice(self.subjects)]}
         self.call("POST", "campaign", "/areas/take-back", body)
         self.causes.add("taken_back")
 

@@ -1,6 +1,10 @@
 /** The dialog that chooses which of a unit's areas belong to a campaign. An area belongs to one campaign at most. */
 
-import { getAll, patch } from "../../../api/client.js";
+/** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
+/** @import { Area } from "../status.js" */
+import { getAll, post } from "../../../api/client.js";
+import { hasErrorCode } from "../../../api/requests.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -8,12 +12,50 @@ import { runMutation } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
 /**
- * @param {{area_id: string, campaign_id: string | null}[]} moves A null takes the area out of its campaign.
+ * The id of each area's campaign, or null for none, by the area's id.
+ * @typedef {Record<string, string | null | undefined>} Campaigns
  */
-async function moveAreas(moves) {
-  for (const { area_id, campaign_id } of moves) {
-    await patch("/campaign/areas/{area_id}", { path: { area_id }, body: { campaign_id } });
-  }
+
+/**
+ * @param {string} unit
+ * @param {Campaigns} wanted
+ * @param {Campaigns} earlier The server refuses to move an area that somebody else has moved from there.
+ */
+function moveAreas(unit, wanted, earlier) {
+  const moves = Object.entries(wanted).map(([area_id, campaign_id = null]) => ({
+    area_id,
+    campaign_id,
+    earlier_campaign_id: earlier[area_id],
+  }));
+  return post("/campaign/areas/campaigns", { body: { unit, moves } });
+}
+
+/** @param {string} unit */
+async function fetchAreas(unit) {
+  const areas = await getAll("/campaign/areas", { query: { unit } });
+  return areas.sort((a, b) => compareTexts(a.name, b.name));
+}
+
+/** @type {(fields: Fields, areas: Area[], campaignId: string) => unknown} */
+function renderFields(fields, areas, campaignId) {
+  const choices = areas.map(({ id, name, campaign_id }) => {
+    const isInOtherCampaign = campaign_id && campaign_id !== campaignId;
+    return { value: id, label: name, hint: isInOtherCampaign ? t("campaigns.in_other") : null };
+  });
+  const values = areas.filter((area) => area.campaign_id === campaignId).map((area) => area.id);
+  const hint = t(areas.length ? "campaigns.areas_hint" : "campaigns.no_areas");
+  return html`${areas.length > 1 ? fields.checkbox("all", t("campaigns.all_areas", { count: areas.length })) : nothing}
+    ${fields.choices("areas", t("doors.areas"), choices, { values, isOptional: true, hint })}`;
+}
+
+/** @type {(values: Values, areas: Area[], campaignId: string) => Campaigns} */
+function readCampaigns(values, areas, campaignId) {
+  const chosenIds = new Set(values.all("areas"));
+  const campaignOf = (/** @type {Area} */ { id, campaign_id }) => {
+    if (values.isChecked("all") || chosenIds.has(id)) return campaignId;
+    return campaign_id === campaignId ? null : campaign_id;
+  };
+  return Object.fromEntries(areas.map((area) => [area.id, campaignOf(area)]));
 }
 
 /**
@@ -22,28 +64,21 @@ async function moveAreas(moves) {
  */
 export const chooseAreas = (campaignId, unit) =>
   runMutation(async () => {
-    const areas = await getAll("/campaign/areas", { query: { unit } });
-    areas.sort((a, b) => compareTexts(a.name, b.name));
-    const choices = areas.map(({ id, name, campaign_id }) => {
-      const isInOtherCampaign = campaign_id && campaign_id !== campaignId;
-      return { value: id, label: name, hint: isInOtherCampaign ? t("campaigns.in_other") : null };
-    });
-    const currentIds = areas.filter((area) => area.campaign_id === campaignId).map((area) => area.id);
-    const hint = t(areas.length ? "campaigns.areas_hint" : "campaigns.no_areas");
-    const options = { values: currentIds, isOptional: true, hint };
+    let areas = await fetchAreas(unit);
+    /** @type {(values: Values, first?: MutationResult) => Promise<MutationResult>} */
+    async function change(values, first) {
+      const wanted = readCampaigns(values, areas, campaignId);
+      const { changes, earlier } = values.diff((version) => readCampaigns(version, areas, campaignId));
+      await moveAreas(unit, changes, first ? {} : earlier).catch(async (error) => {
+        // The form reloads the page's data, which does not include this list.
+        if (hasErrorCode(error, "stale_revision", "invalid")) areas = await fetchAreas(unit);
+        throw error;
+      });
+      return { successMessage: t("campaigns.areas_saved"), undo: () => moveAreas(unit, earlier, wanted) };
+    }
     openFormDialog({
       title: t("campaigns.choose_areas"),
-      fields: (fields) =>
-        html`${areas.length > 1 ? fields.checkbox("all", t("campaigns.all_areas", { count: areas.length })) : nothing}
-          ${fields.choices("areas", t("doors.areas"), choices, options)}`,
-      save: async (values) => {
-        const isChosen = (/** @type {string} */ id) => values.isChecked("all") || values.all("areas").includes(id);
-        const changed = areas.filter(({ id }) => isChosen(id) !== currentIds.includes(id));
-        await moveAreas(changed.map(({ id }) => ({ area_id: id, campaign_id: isChosen(id) ? campaignId : null })));
-        return {
-          successMessage: t("campaigns.areas_saved"),
-          undo: () => moveAreas(changed.map(({ id, campaign_id }) => ({ area_id: id, campaign_id }))),
-        };
-      },
+      fields: (fields) => renderFields(fields, areas, campaignId),
+      change,
     });
   });

@@ -24,7 +24,7 @@ import { capitalise, compareTexts, formatDay, formatPercent, today } from "../..
 import { topicName } from "../../../texts/names.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button, card, descriptionList, page } from "../../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { Table } from "../../../ui/table.js";
 import { unitName } from "../../../ui/unit_name.js";
@@ -199,7 +199,7 @@ function confirmAndDelete({ id, name }) {
   const question = { title: t("doors.delete_title", { name }), message: t("campaigns.delete_about") };
   return confirmAndMutate({ ...question, confirmLabel: t("doors.delete") }, async () => {
     await deleteCampaign(id);
-    return navigateWithToast(backTo("results").href, t("campaigns.deleted"));
+    return { successMessage: t("campaigns.deleted"), goTo: backTo("results").href };
   });
 }
 

@@ -1,19 +1,21 @@
 /** The dialogs that create or change a campaign, write its texts for use online, and set a unit's goal in it. */
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
 import { patch, post, put, remove } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { fetchTopics, renderTopicChoices } from "../../../features/topics.js";
 import { today } from "../../../texts/formats.js";
-import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { runMutation } from "../../../ui/mutation.js";
+import { withFinalNotice } from "../../../ui/submission.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["CampaignResponse"]} Stored */
 
 const METHODS = /** @type {const} */ (["door_knocking", "listen", "mobilise", "petition", "social_media"]);
-const TARGET = { type: "number", min: 1, max: 1_000_000_000, isOptional: true };
+const TARGET = { type: "number", ...limits.CampaignGoalRequest.target, isOptional: true };
 const DAY = { type: "date", min: "2015-01-01", max: "2099-12-31" };
 
 /**
@@ -26,8 +28,8 @@ function renderCampaignFields(fields, topicChoices, stored) {
   const errorMessage = t("campaigns.impersonal");
   const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
   const end = { ...DAY, value: stored?.ends_on, isOptional: true, errorMessage: t("campaigns.invalid_end") };
-  const text = { value: stored?.text, maxLength: 2000, isOptional: true, errorMessage, hint: t("campaigns.text_hint") };
-  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, errorMessage });
+  const text = { value: stored?.text, isOptional: true, errorMessage, hint: t("campaigns.text_hint") };
+  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, errorMessage });
   if (stored?.ended_on) return html`${name}${fields.textarea("text", t("campaigns.text"), text)}`;
   return html`
     ${name}
@@ -49,20 +51,54 @@ function renderCampaignFields(fields, topicChoices, stored) {
 }
 
 /** @param {Values} values */
-const changeOf = (values) => ({
+const readChangeable = (values) => ({
   name: values.text("name"),
   ends_on: values.optional("ends_on"),
   text: values.optional("text"),
   topics: values.all("topics"),
+  target: values.number("target") || null,
 });
 
 /**
- * @param {string} campaign_id
- * @param {string} unit
- * @param {number | null} target
+ * What is asked only for a new campaign, and can never be changed.
+ * @param {Values} values
  */
-const putGoal = (campaign_id, unit, target) =>
-  put("/campaign/campaigns/{campaign_id}/goals/{unit}", { path: { campaign_id, unit }, body: { target } });
+const readFixed = (values) => ({
+  method: METHODS.find((method) => method === values.text("method")) ?? "door_knocking",
+  starts_on: values.text("starts_on"),
+});
+
+/** @param {Values} values */
+function readOnlineTexts(values) {
+  const paragraphs = (/** @type {string} */ name) =>
+    values
+      .text(name)
+      .split(/\s*\n\s*\n\s*/)
+      .filter(Boolean);
+  return { share_texts: paragraphs("share_texts"), arguments: paragraphs("arguments") };
+}
+
+/**
+ * @param {string} campaign_id
+ * @param {Campaign["CampaignChange"]} changes
+ * @param {Campaign["CampaignChange"]} before The server keeps what others have added to these lists, or removed.
+ */
+function patchCampaign(campaign_id, changes, before) {
+  const earlier = { topics: before.topics, share_texts: before.share_texts, arguments: before.arguments };
+  return patch("/campaign/campaigns/{campaign_id}", { path: { campaign_id }, body: { ...changes, earlier } });
+}
+
+/**
+ * @param {string} id
+ * @param {(values: Values) => Campaign["CampaignChange"]} toBody
+ * @param {Values} values
+ * @returns {Promise<MutationResult>}
+ */
+async function saveChanges(id, toBody, values) {
+  const { changes, earlier, replaced } = values.diff(toBody);
+  await patchCampaign(id, changes, replaced);
+  return { successMessage: t("campaigns.saved"), undo: () => patchCampaign(id, earlier, toBody(values)) };
+}
 
 /** @param {string} campaign_id */
 export const deleteCampaign = (campaign_id) => remove("/campaign/campaigns/{campaign_id}", { path: { campaign_id } });
@@ -70,17 +106,20 @@ export const deleteCampaign = (campaign_id) => remove("/campaign/campaigns/{camp
 /** @param {string} unit */
 export const createCampaign = (unit) =>
   runMutation(async () => {
-    const id = newId();
     const topicChoices = await fetchTopics();
     openFormDialog({
       title: t("campaigns.new"),
+      limits: limits.NewCampaignRequest,
       fields: (fields) => renderCampaignFields(fields, topicChoices),
       save: async (values) => {
-        const method = METHODS.find((knownMethod) => knownMethod === values.text("method")) ?? "door_knocking";
-        const body = { id, unit, method, starts_on: values.text("starts_on"), ...changeOf(values) };
+        const { id } = values;
+        const body = { id, unit, ...readFixed(values), ...readChangeable(values) };
         await post("/campaign/campaigns", { body });
-        if (values.number("target")) await putGoal(id, unit, values.number("target"));
         return { successMessage: t("campaigns.saved"), undo: () => deleteCampaign(id) };
+      },
+      change: async (values, first) => {
+        const hasChangedFixed = Object.keys(values.diff(readFixed).changes).length > 0;
+        return hasChangedFixed ? withFinalNotice(first) : saveChanges(values.id, readChangeable, values);
       },
     });
   });
@@ -89,56 +128,43 @@ export const createCampaign = (unit) =>
 export const changeCampaign = (stored) =>
   runMutation(async () => {
     const topicChoices = await fetchTopics();
-    const path = { campaign_id: stored.id };
-    const before = { name: stored.name, ends_on: stored.ends_on, text: stored.text, topics: stored.topics };
     openFormDialog({
       title: t("campaigns.change_title"),
+      limits: limits.CampaignChange,
       fields: (fields) => renderCampaignFields(fields, topicChoices, stored),
-      save: async (values) => {
-        // The form of an ended campaign lacks these two fields, which must not count as emptied.
-        const fixed = stored.ended_on ? { ends_on: stored.ends_on, topics: stored.topics } : {};
-        const { changes, earlier } = diffValues(before, { ...changeOf(values), ...fixed });
-        await patch("/campaign/campaigns/{campaign_id}", { path, body: changes });
-        return {
-          successMessage: t("campaigns.saved"),
-          undo: () => patch("/campaign/campaigns/{campaign_id}", { path, body: earlier }),
-        };
-      },
+      change: (values) => saveChanges(stored.id, readChangeable, values),
     });
   });
 
 /** @param {Stored} stored */
 export function changeOnlineTexts({ id, share_texts, arguments: points }) {
-  /** @param {Campaign["CampaignChange"]} body */
-  const save = (body) => patch("/campaign/campaigns/{campaign_id}", { path: { campaign_id: id }, body });
   const options = { rows: 6, isOptional: true, hint: t("online.hint"), errorMessage: t("online.invalid") };
   return openFormDialog({
     title: t("online.title"),
     fields: (fields) => html`
       ${fields.textarea("share_texts", t("online.texts"), { ...options, value: share_texts.join("\n\n") })}
       ${fields.textarea("arguments", t("online.arguments"), { ...options, value: points.join("\n\n") })}`,
-    save: async (values) => {
-      const paragraphs = (/** @type {string} */ name) =>
-        values
-          .text(name)
-          .split(/\s*\n\s*\n\s*/)
-          .filter(Boolean);
-      await save({ share_texts: paragraphs("share_texts"), arguments: paragraphs("arguments") });
-      return { successMessage: t("campaigns.saved"), undo: () => save({ share_texts, arguments: points }) };
-    },
+    change: (values) => saveChanges(id, readOnlineTexts, values),
   });
 }
 
 /**
- * @param {string} campaignId
+ * @param {string} campaign_id
  * @param {Campaign["CampaignChildResponse"]} progress
  */
-export const setGoal = (campaignId, { unit, name, target }) =>
-  openFormDialog({
+export function setGoal(campaign_id, { unit, name, target: storedTarget }) {
+  /** @param {{target?: number | null}} body */
+  async function send({ target }) {
+    if (target === undefined) return;
+    await put("/campaign/campaigns/{campaign_id}/goals/{unit}", { path: { campaign_id, unit }, body: { target } });
+  }
+  return openFormDialog({
     title: t("campaigns.goal_of", { name }),
-    fields: (fields) => fields.input("target", t("campaigns.target_field"), { ...TARGET, value: target }),
-    save: async (values) => {
-      await putGoal(campaignId, unit, values.number("target") || null);
-      return { successMessage: t("campaigns.goal_saved"), undo: () => putGoal(campaignId, unit, target) };
+    fields: (fields) => fields.input("target", t("campaigns.target_field"), { ...TARGET, value: storedTarget }),
+    change: async (values) => {
+      const { changes, earlier } = values.diff((version) => ({ target: version.number("target") || null }));
+      await send(changes);
+      return { successMessage: t("campaigns.goal_saved"), undo: () => send(earlier) };
     },
   });
+}

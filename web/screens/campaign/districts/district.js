@@ -10,7 +10,7 @@ import { html, nothing } from "../../../ui/html.js";
 import { button, descriptionList } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { openAddressForm } from "../import/addresses.js";
-import { deleteAreas } from "../import/area_batch.js";
+import { voidImport } from "../import/area_import.js";
 import { t } from "../texts/index.js";
 import { electionSettings } from "./borders_file.js";
 
@@ -36,18 +36,13 @@ export function formatMeasure(measure, value) {
  * @param {District} district
  */
 async function createOutlines(unit, { code, name, borders }) {
-  const ids = borders.map(() => newId());
-  try {
-    for (const [index, polygon] of borders.entries()) {
-      // The area is not exclusive, because simplified borders overlap a little, and officers draw smaller areas within them.
-      const area = { id: ids[index], unit, district: code, polygon, exclusive: false };
-      await post("/campaign/areas", { body: { ...area, name: index ? `${name} (${index + 1})` : name } });
-    }
-  } catch (error) {
-    await deleteAreas(ids);
-    throw error;
-  }
-  return { successMessage: t("districts.outlined", { count: ids.length }), undo: () => deleteAreas(ids) };
+  const areas = borders.map((polygon, index) => ({
+    id: newId(),
+    name: index ? `${name} (${index + 1})` : name,
+    polygon,
+  }));
+  await post("/campaign/areas/import", { body: { unit, district: code, areas } });
+  return { successMessage: t("districts.outlined", { count: areas.length }), undo: () => voidImport(unit, areas) };
 }
 
 /**

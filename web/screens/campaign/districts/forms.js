@@ -3,6 +3,7 @@
 /** @import { Unit } from "../../../types.js" */
 /** @import { Table } from "../import/tables.js" */
 import { put } from "../../../api/client.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { ApiError } from "../../../api/requests.js";
 import { programme } from "../../../texts/programme.js";
 import { ValidationError } from "../../../ui/errors.js";
@@ -36,13 +37,12 @@ export function openBordersForm(unit, { isReplacing }) {
     submitLabel: t("districts.read"),
     fields: (f) => html`${isReplacing ? html`<p>${t("districts.replaces")}</p>` : nothing}
       ${file.render(f, t("districts.file", { source }), fileOptions)}`,
-    save: async () => {
+    change: async () => {
       const body = { unit: unit.code, districts: await file.read() };
-      await file.remember();
       const { districts } = await put("/campaign/election-districts", { body });
       const withoutBorder = districts.filter(({ borders }) => !borders.length).length;
       const borderNote = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";
-      return { successMessage: t("districts.created", { count: districts.length }) + borderNote };
+      return file.remember({ successMessage: t("districts.created", { count: districts.length }) + borderNote });
     },
   });
 }
@@ -58,21 +58,22 @@ export function openResultsForm(unit) {
   };
   const read = (/** @type {Table} */ table) => readResults(table, unit);
   const file = new MappedFile(unit.code, { name: "results", layout: RESULTS_LAYOUT, open: openResults, read });
-  const electionOptions = { maxLength: 100, hint: t("districts.election_hint"), errorMessage: t("doors.invalid_text") };
+  const electionOptions = { hint: t("districts.election_hint"), errorMessage: t("doors.invalid_text") };
   return openFormDialog({
     title: t("districts.read_results"),
     isWide: true,
     submitLabel: t("districts.read"),
+    limits: limits.ElectionResultsRequest,
     fields: (f) => html`${file.render(f, t("districts.file", { source }), fileOptions)}
       ${f.input("election", t("districts.election"), electionOptions)}`,
-    save: async (values) => {
+    change: async (values) => {
       const { results, unplaced, duplicates } = await file.read();
-      await file.remember();
       const body = { unit: unit.code, election: values.text("election"), results };
       await put("/campaign/election-results", { body }).catch(rethrowAsFileError);
       const unplacedNote = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
       const duplicatesNote = duplicates ? ` ${t("columns.duplicates", { count: duplicates })}` : "";
-      return { successMessage: t("districts.results_read", { count: results.length }) + unplacedNote + duplicatesNote };
+      const successMessage = t("districts.results_read", { count: results.length }) + unplacedNote + duplicatesNote;
+      return file.remember({ successMessage });
     },
   });
 }

@@ -3,6 +3,7 @@
  * "Storgatan 4B", and the doors on each of its floors. `parseLine` shows the forms that a line can have.
  */
 
+import { limits } from "../../../api/limits/campaign.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { buildEntrance, MAX_DOORS, readEntrance } from "../floors.js";
 import { t } from "../texts/index.js";
@@ -18,9 +19,10 @@ import { WITH_FLAT_COUNT } from "./address_words.js";
  * @property {string[]} flats The numbers of its flats, if each has a line of its own.
  */
 
-export const MAX_LINES = 5000;
+/** At worst, each line becomes an area. */
+export const MAX_LINES = limits.AreaImportRequest.areas.maxItems;
 export const UNKNOWN = "?";
-const MAX_LABEL = 100;
+const MAX_LABEL = limits.Entrance.label.maxLength;
 /** A first line that only names the column, such as "Address" or "Gatuadress". */
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** Matches "Storgatan 4 lgh 1101". The first two digits are the floor: 10 is the ground floor, and 11 the next. */

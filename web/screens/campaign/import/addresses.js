@@ -27,16 +27,16 @@
 /** @import { ListedAddress } from "./address_list.js" */
 /** @import { FileContent } from "./address_rows.js" */
 /** @import { Reader } from "./mapped_file.js" */
+import { limits } from "../../../api/limits/campaign.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
-import { rerender } from "../../../ui/render.js";
-import { countDoors } from "../floors.js";
+import { countDoors, MAX_AREA_DOORS } from "../floors.js";
 import { t } from "../texts/index.js";
 import { ADDRESS_LAYOUT, mapSearchUrl, openAddresses } from "./address_file.js";
 import { readAddresses } from "./address_list.js";
 import { listAddresses } from "./address_rows.js";
-import { AreaBatch } from "./area_batch.js";
+import { importAddresses } from "./area_import.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 import { MappedFile } from "./mapped_file.js";
 
@@ -51,9 +51,11 @@ import { MappedFile } from "./mapped_file.js";
 const PER_VOLUNTEER = { doors: 60, addresses: 40, voters: 100 };
 const MIN_SUGGESTED_ADDRESSES = 3;
 const MAX_QUOTED_LINES = 3;
+/** The characters of an area's name that are kept for its number. */
+const ROOM_FOR_NUMBER = 10;
 const EXAMPLE_LINES = /** @type {const} */ (["house", "even", "uneven", "flat", "unknown"]);
 /** The officer's answer to what the doubtful lines mean. */
-const ANSWER = /** @type {const} */ ({ notYet: "", oneDoor: "one", unknownDoors: "unknown" });
+const ANSWER = /** @type {const} */ ({ oneDoor: "one", unknownDoors: "unknown" });
 
 /**
  * @param {string} unit
@@ -127,20 +129,43 @@ function renderDuplicatesAlert(count, differingColumns) {
   return html`<p class="ds-alert" data-color=${colour}>${t("columns.duplicates", { count })} ${hint}</p>`;
 }
 
+/**
+ * Returns the list's addresses. Throws ValidationError for the first line that is wrong.
+ *
+ * @param {Values} values
+ */
+function parseList(values) {
+  // The text is not trimmed, so that its lines keep their numbers. This gives each doubtful address one door.
+  const addresses = readAddresses(values.get("list") ?? "");
+  if (values.text("answer") === ANSWER.oneDoor) return addresses;
+  return addresses.map((address) => (address.isDoubtful ? withUnknownDoors(address) : address));
+}
+
+/**
+ * A half-typed line is often wrong, so until the officer saves, a faulty list just counts as empty.
+ *
+ * @param {Values} values
+ */
+function parseListOrEmpty(values) {
+  try {
+    return parseList(values);
+  } catch (error) {
+    if (error instanceof ValidationError) return [];
+    throw error;
+  }
+}
+
+/**
+ * Returns how large an area may be. A limit whose field is not shown limits none of the addresses.
+ *
+ * @param {Values} values
+ */
+const readSize = (values) => ({
+  doors: Math.max(1, values.number("doors")),
+  addresses: Math.max(1, values.number("addresses")),
+});
+
 class AddressForm {
-  listText = "";
-  /** The id of the text area that holds `listText`. */
-  listElementId = "";
-  /** @type {string} */
-  doubtfulAnswer = ANSWER.notYet;
-  maxDoors = PER_VOLUNTEER.doors;
-  /**
-   * Null until the officer types a limit. Meanwhile, the form suggests one that follows the list.
-   *
-   * @type {number | null}
-   */
-  chosenMaxAddresses = null;
-  isByDoor = false;
   /**
    * How many of the file's rows had no street, how many were duplicates, and the unused columns in which those differ.
    *
@@ -158,8 +183,7 @@ class AddressForm {
     this.voters = district?.eligible ?? null;
     /** The outlines on the map within which the addresses should lie. Empty if there are none. */
     this.borders = district?.borders ?? (area?.polygon ? [area.polygon] : []);
-    /** Stores the new areas, and can remove them again. */
-    this.batch = new AreaBatch(unit, district?.code ?? area?.district, area);
+    this.destination = { unit, district: district?.code ?? area?.district ?? null, areaId: area?.id };
     /** @type {Reader<FileContent>} */
     const fileReader = {
       name: "addresses",
@@ -168,82 +192,52 @@ class AddressForm {
       read: (table) => listAddresses(table, this.borders),
     };
     /** The field for a file, in which the officer also says what each of the file's columns means. */
-    this.file = new MappedFile(unit, fileReader, (content) => this.fillListFromFile(content));
-  }
-
-  /** @param {Partial<AddressForm>} changes */
-  update(changes) {
-    Object.assign(this, changes);
-    rerender();
+    this.file = new MappedFile(unit, fileReader, (content, fields) => this.fillListFromFile(content, fields));
   }
 
   /**
    * Puts the file's addresses into the text area, where the officer can correct them.
    *
    * @param {FileContent | null} content Null if the file is unusable.
+   * @param {Fields} fields
    */
-  fillListFromFile(content) {
-    const textArea = /** @type {HTMLTextAreaElement | null} */ (document.getElementById(this.listElementId));
-    if (!content || !textArea) return;
-    textArea.value = content.list;
-    this.update({ listText: content.list, leftOutOfFile: content });
-  }
-
-  /** Returns the list's addresses. Throws ValidationError for the first line that is wrong. */
-  parseList() {
-    const addresses = readAddresses(this.listText); // Gives each doubtful address one door.
-    if (this.doubtfulAnswer === ANSWER.oneDoor) return addresses;
-    return addresses.map((address) => (address.isDoubtful ? withUnknownDoors(address) : address));
-  }
-
-  /** A half-typed line is often wrong, so until the officer saves, a faulty list just counts as empty. */
-  parseListOrEmpty() {
-    try {
-      return this.parseList();
-    } catch (error) {
-      if (error instanceof ValidationError) return [];
-      throw error;
-    }
-  }
-
-  /** @param {ListedAddress[]} addresses */
-  sizeLimits(addresses) {
-    const maxAddresses = this.chosenMaxAddresses ?? suggestMaxAddresses(addresses.length, this.voters);
-    return { doors: Math.max(1, this.maxDoors), addresses: Math.max(1, maxAddresses) };
+  fillListFromFile(content, fields) {
+    if (!content) return;
+    this.leftOutOfFile = content;
+    fields.set("list", content.list);
   }
 
   /** @param {Values} values */
   async save(values) {
-    const addresses = this.parseList();
-    await this.file.remember(); // Keeps the meaning of the columns for the unit's next file.
-    const choices = { name: values.text("name"), size: this.sizeLimits(addresses), isByDoor: this.isByDoor };
-    // The batch skips any address that an existing area of the election district already has.
-    const { areaCount, skippedCount } = await this.batch.store(addresses, choices);
-    const sentences = [t("addresses.created", { count: areaCount })];
-    if (skippedCount) sentences.push(t("addresses.known", { count: skippedCount }));
-    return { successMessage: sentences.join(" "), undo: () => this.batch.undo() };
+    const result = await importAddresses(parseList(values), this.destination, {
+      name: values.text("name"),
+      size: readSize(values),
+      isByDoor: values.isChecked("mode"),
+      idFor: (purpose) => values.idFor(purpose),
+    });
+    return this.file.remember(result); // Keeps the meaning of the columns for the unit's next file.
   }
 
   /** @param {Fields} fields */
   render(fields) {
-    const addresses = this.parseListOrEmpty();
+    const addresses = parseListOrEmpty(fields.values);
     const { streetless, duplicates, differing } = this.leftOutOfFile;
     return html`
       ${this.renderNameField(fields)}
       ${this.renderFileField(fields)}
-      ${this.renderListField(fields)}
+      ${fields.textarea("list", t("addresses.list"), { rows: 7, hint: renderListHint() })}
       ${renderStreetlessAlert(streetless)}
       ${renderDuplicatesAlert(duplicates + countRepeatedFlats(addresses), differing)}
       ${this.renderDoubtfulQuestion(fields, addresses)}
       ${this.renderAreaOptions(fields, addresses)}
-      <p role="status"><b>${this.formatPreview(addresses)}</b></p>`;
+      <p role="status"><b>${this.formatPreview(addresses, fields.values)}</b></p>`;
   }
 
   /** @param {Fields} fields */
   renderNameField(fields) {
     return fields.input("name", t("doors.name"), {
       value: this.suggestedName,
-      maxLength: 190,
+      maxLength: limits.ImportedArea.name.maxLength - ROOM_FOR_NUMBER,
       hint: t("addresses.name_hint"),
       errorMessage: t("doors.invalid_text"),
     });
@@ -257,16 +251,6 @@ class AddressForm {
       : t("addresses.file_hint");
     const accept = ".xlsx,.csv,.txt,.tsv,.json,.geojson";
     return this.file.render(fields, t("addresses.file"), { accept, isOptional: true, hint });
-  }
-
-  /** @param {Fields} fields */
-  renderListField(fields) {
-    this.listElementId = fields.idOf("list");
-    return fields.textarea("list", t("addresses.list"), {
-      rows: 7,
-      hint: renderListHint(),
-      onChange: (listText) => this.update({ listText }),
-    });
   }
 
   /**
@@ -284,9 +268,7 @@ class AddressForm {
       { value: ANSWER.oneDoor, label: t("addresses.answer.one") },
     ];
     return fields.choices("answer", t("addresses.doubtful", { count: doubtful.length }), answers, {
-      value: this.doubtfulAnswer,
       hint: [quotedLines, t("addresses.doubtful_hint")],
-      onChange: (doubtfulAnswer) => this.update({ doubtfulAnswer }),
     });
   }
 
@@ -297,28 +279,19 @@ class AddressForm {
    * @param {ListedAddress[]} addresses
    */
   renderAreaOptions(fields, addresses) {
-    const limits = this.sizeLimits(addresses);
     const someAreUnknown = addresses.some(hasUnknownDoors);
     const allAreUnknown = someAreUnknown && addresses.every(hasUnknownDoors);
     const notByDoorNote = html`<p class="soft">${t("addresses.no_door_by_door")}</p>`;
     return html`
-      ${allAreUnknown ? nothing : this.renderMaxDoorsField(fields, limits.doors)}
-      ${someAreUnknown ? this.renderMaxAddressesField(fields, limits.addresses) : nothing}
+      ${allAreUnknown ? nothing : this.renderMaxDoorsField(fields)}
+      ${someAreUnknown ? this.renderMaxAddressesField(fields, suggestMaxAddresses(addresses.length, this.voters)) : nothing}
       ${allAreUnknown ? notByDoorNote : this.renderByDoorField(fields, someAreUnknown)}`;
   }
 
-  /**
-   * @param {Fields} fields
-   * @param {number} value
-   */
-  renderMaxDoorsField(fields, value) {
-    return fields.input("doors", t("addresses.size"), {
-      type: "number",
-      min: 1,
-      max: 1000,
-      value,
-      onChange: (text) => this.update({ maxDoors: Number(text) }),
-    });
+  /** @param {Fields} fields */
+  renderMaxDoorsField(fields) {
+    const options = { type: "number", min: 1, max: MAX_AREA_DOORS, value: PER_VOLUNTEER.doors };
+    return fields.input("doors", t("addresses.size"), options);
   }
 
   /**
@@ -332,10 +305,9 @@ class AddressForm {
     return fields.input("addresses", t("addresses.size_addresses"), {
       type: "number",
       min: 1,
-      max: 100,
+      max: limits.ImportedArea.entrances.maxItems,
       value,
       hint,
-      onChange: (text) => this.update({ chosenMaxAddresses: Number(text) }),
     });
   }
 
@@ -345,16 +317,17 @@ class AddressForm {
    */
   renderByDoorField(fields, someAreUnknown) {
     return fields.checkbox("mode", t("doors.by_door"), {
-      value: this.isByDoor,
       hint: t(someAreUnknown ? "addresses.partly_by_door" : "doors.by_door_hint"),
-      onChange: (isByDoor) => this.update({ isByDoor }),
     });
   }
 
-  /** @param {ListedAddress[]} addresses */
-  formatPreview(addresses) {
+  /**
+   * @param {ListedAddress[]} addresses
+   * @param {Values} values
+   */
+  formatPreview(addresses, values) {
     if (!addresses.length) return "";
-    const areas = planAreas(addresses, this.sizeLimits(addresses), this.isByDoor);
+    const areas = planAreas(addresses, readSize(values), values.isChecked("mode"));
     const counts = { entrances: addresses.length, areas: areas.length };
     if (addresses.some(hasUnknownDoors)) return t("addresses.preview_unknown", counts);
     const doors = addresses.reduce((sum, { entrance }) => sum + countDoors(entrance), 0);

@@ -6,6 +6,7 @@
  */
 
 /** @import { ListedAddress } from "./address_list.js" */
+import { limits } from "../../../api/limits/campaign.js";
 import { countDoors } from "../floors.js";
 
 /**
@@ -13,7 +14,7 @@ import { countDoors } from "../floors.js";
  * @typedef {{doors: number, addresses: number}} Size
  */
 
-const MAX_ENTRANCES = 100;
+const MAX_ENTRANCES = limits.ImportedArea.entrances.maxItems;
 
 /** @param {ListedAddress} address */
 export const hasUnknownDoors = ({ entrance }) => !entrance.floors;

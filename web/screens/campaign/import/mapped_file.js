@@ -1,11 +1,14 @@
 /** The part of a form that reads a file, lets the officer map its columns, and remembers those choices for the unit. */
 
 /** @import { Fields } from "../../../ui/fields.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
 /** @import { Layout, Remembered, Table } from "./tables.js" */
 import { get, put } from "../../../api/client.js";
+import { limits } from "../../../api/limits/membership.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { html, nothing } from "../../../ui/html.js";
+import { secondStep } from "../../../ui/mutation.js";
 import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
 
@@ -18,7 +21,7 @@ import { t } from "../texts/index.js";
  * @property {(table: Table) => Content} read Throws ValidationError if the table cannot be used as it is mapped.
  */
 
-const MAX_HEADER_LENGTH = 200;
+const MAX_HEADER_LENGTH = limits.MappedColumn.header.maxLength;
 
 /** @template Content */
 export class MappedFile {
@@ -40,7 +43,7 @@ export class MappedFile {
   /**
    * @param {string} unit
    * @param {Reader<Content>} reader
-   * @param {(content: Content | null) => void} [onRead] Called after each change, with null if the file is unusable.
+   * @param {(content: Content | null, fields: Fields) => void} [onRead] Called after each change, with null if the file is unusable.
    */
   constructor(unit, reader, onRead) {
     this.unit = unit;
@@ -68,13 +71,19 @@ export class MappedFile {
     return this.reader.read(await this.#opening);
   }
 
-  /** Stores the officer's choices for the unit's next file. */
-  async remember() {
+  /**
+   * Ends the form's action by storing the officer's choices for the unit's next file.
+   * @param {MutationResult} done The result of storing the file's content.
+   */
+  async remember(done) {
     // Without a header, a column's number says nothing about the next file.
-    if (!this.#choices.size || this.#table?.lacksHeader) return;
+    if (!this.#choices.size || this.#table?.lacksHeader) return done;
     const choices = [...this.#choices].filter(([header]) => header.length <= MAX_HEADER_LENGTH);
     const columns = choices.map(([header, field]) => ({ header: header.replace(/\s+/g, " "), field: field || null }));
-    await put("/membership/column-mappings", { body: { unit: this.unit, reader: this.reader.name, columns } });
+    const body = { unit: this.unit, reader: this.reader.name, columns };
+    const stillToDo = `${done.successMessage} ${t("columns.not_remembered")}`;
+    const result = await secondStep(() => put("/membership/column-mappings", { body }), { done, stillToDo });
+    return { ...done, ...result };
   }
 
   /**
@@ -97,7 +106,7 @@ export class MappedFile {
 
   /** @param {Fields} f */
   async #open(f) {
-    const file = /** @type {HTMLInputElement} */ (document.getElementById(f.idOf("file"))).files?.[0];
+    const file = f.values.get("file");
     const opening = file ? this.#recall().then((remembered) => this.reader.open(file, remembered)) : null;
     this.#opening = opening;
     this.#isOpening = Boolean(opening);
@@ -112,6 +121,8 @@ export class MappedFile {
     if (!opening || hasChosenAnotherFile) return;
     this.#isOpening = false;
     this.#table = table ?? null;
+    // The fields still hold what the officer chose for the previous file.
+    for (const [index, { field }] of table?.columns.entries() ?? []) f.set(`fields.${index}`, field ?? "");
     this.#needsMapping = Boolean(table?.lacksHeader && table.columns.length > 1);
     await this.#check(f);
   }
@@ -134,7 +145,7 @@ export class MappedFile {
       this.#needsMapping = true;
       return null;
     });
-    this.onRead?.(content);
+    this.onRead?.(content, f);
     rerender();
   }
 }

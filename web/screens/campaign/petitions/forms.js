@@ -2,13 +2,13 @@
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 import { get, patch, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/membership.js";
 import { addDays, today } from "../../../texts/formats.js";
 import { publicPaths } from "../../../texts/programme.js";
-import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { openFormDialog } from "../../../ui/form.js";
 import { html } from "../../../ui/html.js";
 import { tag } from "../../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
@@ -34,9 +34,9 @@ const patchPetition = (petition_id, body) =>
  * @param {Petition} [petition]
  */
 const renderWordingFields = (fields, petition) => html`
-  ${fields.input("title", t("petitions.demand"), { value: petition?.title, maxLength: 200, hint: t("petitions.demand_hint") })}
-  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, maxLength: 5000, rows: 4, hint: t("petitions.links_hint") })}
-  ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, maxLength: 200, hint: t("petitions.recipient_hint") })}`;
+  ${fields.input("title", t("petitions.demand"), { value: petition?.title, hint: t("petitions.demand_hint") })}
+  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, rows: 4, hint: t("petitions.links_hint") })}
+  ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, hint: t("petitions.recipient_hint") })}`;
 
 /** @type {(fields: Fields, value: string) => unknown} */
 const renderLastDayField = (fields, value) =>
@@ -48,24 +48,40 @@ const renderLastDayField = (fields, value) =>
   });
 
 /** @param {Values} values */
-const wordingOf = (values) => ({
+const readPetition = (values) => ({
   title: values.text("title"),
   text: values.text("text"),
   recipient: values.text("recipient"),
+  last_day: values.text("last_day"),
 });
+
+/**
+ * @param {string} id
+ * @param {Values} values
+ * @param {(values: Values) => Membership["PetitionPatch"]} toBody
+ */
+async function saveChanges(id, values, toBody) {
+  const { changes, earlier } = values.diff(toBody);
+  await patchPetition(id, changes);
+  return { successMessage: t("petitions.saved"), undo: () => patchPetition(id, earlier) };
+}
 
 /** @param {string} unit */
 export function openNewPetitionForm(unit) {
-  const id = newId();
   return openFormDialog({
     title: t("petitions.new"),
     submitLabel: t("petitions.publish"),
+    limits: limits.PetitionRequest,
     fields: (fields) => html`${renderWordingFields(fields)}${renderLastDayField(fields, addDays(today(), 60))}
       <p class="soft">${t("petitions.new_about")}</p>`,
     save: async (values) => {
-      const body = { id, unit, ...wordingOf(values), last_day: values.text("last_day") };
-      await post("/membership/petitions", { body });
-      return navigateWithToast(buildUrl(`/petitions/${id}`), t("petitions.published"));
+      const { id } = values;
+      await post("/membership/petitions", { body: { id, unit, ...readPetition(values) } });
+      return { successMessage: t("petitions.published"), goTo: buildUrl(`/petitions/${id}`) };
+    },
+    change: async (values) => {
+      await saveChanges(values.id, values, readPetition);
+      return { successMessage: t("petitions.published") };
     },
   });
 }
@@ -78,27 +94,25 @@ export function openChangeForm(petition) {
   const isSigned = petition.online + petition.paper > 0;
   return openFormDialog({
     title: t("petitions.change"),
+    limits: limits.PetitionPatch,
     fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : renderWordingFields(fields, petition)}
       ${renderLastDayField(fields, petition.last_day)}`,
-    save: async (values) => {
-      const typed = { ...petition, ...(!isSigned && wordingOf(values)), last_day: values.text("last_day") };
-      const { changes, earlier } = diffValues(petition, typed);
-      await patchPetition(petition.id, changes);
-      return { successMessage: t("petitions.saved"), undo: () => patchPetition(petition.id, earlier) };
-    },
+    change: (values) => saveChanges(petition.id, values, readPetition),
   });
 }
 
 /** @param {Petition} petition */
 export function openPaperCountForm({ id, paper }) {
-  const options = { type: "number", value: paper || null, min: 0, max: 1_000_000, hint: t("petitions.paper_hint") };
+  const options = {
+    type: "number",
+    value: paper || null,
+    ...limits.PetitionPatch.paper,
+    hint: t("petitions.paper_hint"),
+  };
   return openFormDialog({
     title: t("petitions.count_paper"),
     fields: (fields) => fields.input("paper", t("petitions.paper_total"), options),
-    save: async (values) => {
-      await patchPetition(id, { paper: values.number("paper") });
-      return { successMessage: t("petitions.saved"), undo: () => patchPetition(id, { paper }) };
-    },
+    change: (values) => saveChanges(id, values, (version) => ({ paper: version.number("paper") })),
   });
 }
 
@@ -121,7 +135,8 @@ export function openOutcomeForm({ id, online, names_until }) {
   return openFormDialog({
     title: t("petitions.tell"),
     submitLabel: t(isMailed ? "petitions.send" : "petitions.publish"),
-    fields: (fields) => fields.textarea("outcome", t("petitions.outcome"), { maxLength: 5000, rows: 6, hint }),
+    fields: (fields) =>
+      fields.textarea("outcome", t("petitions.outcome"), { ...limits.OutcomeRequest.outcome, rows: 6, hint }),
     save: async (values) => {
       const body = { outcome: values.text("outcome") };
       await post("/membership/petitions/{petition_id}/outcome", { path: { petition_id: id }, body });

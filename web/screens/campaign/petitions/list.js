@@ -2,7 +2,7 @@
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
-import { getAll, post } from "../../../api/client.js";
+import { getAll, remove } from "../../../api/client.js";
 import { compareTexts, formatDate, formatNumber } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -37,10 +37,10 @@ export default function listScreen({ path: { id: petition_id = "" } }) {
     return rows.sort((a, b) => compareTexts(a.name, b.name));
   });
   /** @param {Signature} signature */
-  function remove({ id, name }) {
+  function removeSignature({ id, name }) {
     const question = { title: t("petitions.remove_title", { name }), message: t("petitions.remove_about") };
     return confirmAndMutate({ ...question, confirmLabel: t("petitions.remove") }, async () => {
-      await post("/membership/signatures/{signature_id}/remove", { path: { signature_id: id }, body: {} });
+      await remove("/membership/signatures/{signature_id}", { path: { signature_id: id } });
       signatures.value = signatures.value?.filter((signature) => signature.id !== id);
       return { successMessage: t("petitions.removed") };
     });
@@ -48,7 +48,7 @@ export default function listScreen({ path: { id: petition_id = "" } }) {
   const options = /** @type {const} */ ({ icon: "x", isIconOnly: true, variant: "tertiary" });
   /** @param {Signature} row */
   const renderLine = (row) =>
-    html`<li>${row.name} ${button(t("petitions.remove"), () => remove(row), { ...options, ariaContext: row.name })}</li>`;
+    html`<li>${row.name} ${button(t("petitions.remove"), () => removeSignature(row), { ...options, ariaContext: row.name })}</li>`;
   /** @type {(shown: Petition, rows: Signature[]) => unknown} */
   const renderList = (shown, rows) => html`<p class="soft">${t("petitions.list_about")}</p>
     ${renderSheet(shown, "names", html`<p class="prose">${spellOutLinks(shown.text)}</p>${renderSummary(shown, rows.length)}<ol>${rows.map(renderLine)}</ol>`)}`;

@@ -2,7 +2,7 @@
 
 /** @import { Petition } from "./forms.js" */
 import { post, remove } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/membership.js";
 import { isRemoved } from "../../../features/takedown.js";
 import { formatDay } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
@@ -14,9 +14,8 @@ import { t } from "../texts/index.js";
 
 /** @param {string} petition_id */
 function writeUpdate(petition_id) {
-  const id = newId();
   const options = {
-    maxLength: 2000,
+    ...limits.PetitionUpdateRequest.text,
     rows: 5,
     hint: t("petitions.links_hint"),
     errorMessage: t("petitions.update_invalid"),
@@ -28,7 +27,7 @@ function writeUpdate(petition_id) {
     save: async (values) => {
       await post("/membership/petitions/{petition_id}/updates", {
         path: { petition_id },
-        body: { id, text: values.text("text") },
+        body: { id: values.id, text: values.text("text") },
       });
       return { successMessage: t("petitions.update_published") };
     },

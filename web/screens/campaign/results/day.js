@@ -87,9 +87,9 @@ function voidReports(unit, logged_by, arrivalDays) {
     confirmLabel: t("results.void"),
   };
   return confirmAndMutate(question, async () => {
-    for (const day of arrivalDays) {
-      await post("/campaign/conversations/void", { body: { unit, logged_by, reported_on: day, reason: "withdrawn" } });
-    }
+    await post("/campaign/conversations/void", {
+      body: { unit, logged_by, reported_on: arrivalDays, reason: "withdrawn" },
+    });
     return { successMessage: t("results.voided") };
   });
 }

@@ -1,8 +1,9 @@
 /** The dialog in which an officer reports conversations, or corrects a report. */
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
+/** @import { MutationResult } from "../../../ui/mutation.js" */
 import { getAll, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { getUnit } from "../../../api/session.js";
 import { fetchTopics, renderTopicChoices } from "../../../features/topics.js";
 import { today } from "../../../texts/formats.js";
@@ -10,7 +11,6 @@ import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
-import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["ConversationResponse"]} Report */
@@ -56,11 +56,12 @@ export const openReportForm = (preset) =>
     const choices = await fetchChoices(preset.unit);
     /** @type {Draft} */
     const draft = { arena: "neighbourhood", held_on: today(), ...preset };
-    const id = newId();
     openFormDialog({
       title: t(draft.id ? "reports.correct_title" : "reports.add"),
+      limits: limits.ConversationRequest,
       fields: (fields) => renderReportFields(fields, draft, choices),
-      save: (values) => save(id, draft, values),
+      save: (values) => (draft.id ? correctReport(draft.id, draft, values) : addReport(draft, values)),
+      change: (values, first) => replaceFirst(first?.stored, draft, values),
     });
   });
 
@@ -70,17 +71,15 @@ export const openReportForm = (preset) =>
  * @param {Choices} choices
  */
 function renderReportFields(fields, draft, { topics, campaigns, workplaces }) {
-  // The day, the arena and the campaign decide what other fields offer, so a change is stored in the draft at once.
-  const storeInDraft = (/** @type {keyof Draft} */ name) => (/** @type {string} */ value) => {
-    Object.assign(draft, { [name]: value });
-    rerender();
-  };
   /** @type {(name: "workplace" | "campaign_id", label: string, all: {value: string, label: string}[]) => unknown} */
   const renderOptionalSelect = (name, label, all) => {
-    const options = { value: draft[name], isOptional: true, onChange: storeInDraft(name) };
+    const options = { value: draft[name], isOptional: true };
     return all.length ? fields.select(name, label, [{ value: "", label: "–" }, ...all], options) : nothing;
   };
-  const day = draft.held_on ?? "";
+  // The day, the arena and the campaign decide what other fields offer. They have no values before they are rendered.
+  const { values } = fields;
+  const chosen = (/** @type {"held_on" | "arena" | "campaign_id"} */ name) => values.get(name) ?? draft[name];
+  const day = chosen("held_on");
   const running = campaigns.filter(({ starts_on, ends_on, ended_on }) => {
     const lastDay = ended_on ?? ends_on;
     return starts_on <= day && (!lastDay || day <= lastDay);
@@ -88,15 +87,15 @@ function renderReportFields(fields, draft, { topics, campaigns, workplaces }) {
   const arenas = ARENAS.map((value) => ({ value, label: t(`goals.name.${value}`) }));
   // A report can name a workplace of another unit, so the draft's workplace is added to the unit's own.
   const names = new Set([...workplaces.map(({ name }) => name), ...(draft.workplace ? [draft.workplace] : [])]);
-  const places = draft.arena === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
-  const campaignTopics = running.find((campaign) => campaign.id === draft.campaign_id)?.topics;
-  const dayOptions = { type: "date", value: day, min: "2015-01-01", max: today(), onChange: storeInDraft("held_on") };
+  const places = chosen("arena") === "workplace" ? [...names].map((name) => ({ value: name, label: name })) : [];
+  const campaignTopics = running.find((campaign) => campaign.id === chosen("campaign_id"))?.topics;
+  const dayOptions = { type: "date", value: draft.held_on, min: "2015-01-01", max: today() };
   return html`
     <div class="columns">
-      ${fields.input("count", t("reports.count"), { type: "number", min: 1, max: 500, value: draft.count })}
+      ${fields.input("count", t("reports.count"), { type: "number", value: draft.count })}
       ${fields.input("held_on", t("reports.day"), dayOptions)}
     </div>
-    ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena, onChange: storeInDraft("arena") })}
+    ${fields.select("arena", t("reports.arena"), arenas, { value: draft.arena })}
     ${renderOptionalSelect("workplace", t("workplaces.workplace"), places)}
     ${renderOptionalSelect(
       "campaign_id",
@@ -113,29 +112,45 @@ function renderReportFields(fields, draft, { topics, campaigns, workplaces }) {
     })}`;
 }
 
-/**
- * @param {string} id The id of the new report. A correction is a new report too, which replaces `draft.id`.
- * @param {Draft} draft
- * @param {Values} values
- */
-async function save(id, draft, values) {
-  const body = {
-    id,
-    unit: draft.unit,
-    arena: draft.arena ?? "neighbourhood",
-    held_on: values.text("held_on"),
-    count: values.number("count"),
-    workplace: values.optional("workplace"),
-    campaign_id: values.optional("campaign_id"),
-    logged_by: draft.logged_by ?? null,
-    topics: values.all("topics"),
-  };
-  if (draft.id) {
-    await post("/campaign/conversations/{conversation_id}/correct", { path: { conversation_id: draft.id }, body });
-    return { successMessage: t("reports.corrected") };
-  }
+/** @type {(draft: Draft, values: Values) => Omit<Campaign["CorrectionRequest"], "id"> & {count: number}} */
+const readReport = (draft, values) => ({
+  unit: draft.unit,
+  arena: ARENAS.find((arena) => arena === values.text("arena")) ?? "neighbourhood",
+  held_on: values.text("held_on"),
+  count: values.number("count"),
+  workplace: values.optional("workplace"),
+  campaign_id: values.optional("campaign_id"),
+  logged_by: draft.logged_by ?? null,
+  topics: values.all("topics"),
+});
+
+/** @type {(draft: Draft, values: Values) => Promise<MutationResult>} */
+async function addReport(draft, values) {
+  const body = { ...readReport(draft, values), id: values.id };
   await post("/campaign/conversations", { body });
-  return { successMessage: t("reports.added", { count: body.count }), undo: () => voidReport(id) };
+  const stored = { id: body.id };
+  return { successMessage: t("reports.added", { count: body.count }), undo: () => voidReport(stored.id), stored };
+}
+
+/**
+ * A correction is a new report, which replaces the one with `conversation_id`.
+ * @type {(conversation_id: string, draft: Draft, values: Values) => Promise<MutationResult>}
+ */
+async function correctReport(conversation_id, draft, values) {
+  const body = { ...readReport(draft, values), id: values.idFor(`correction of ${conversation_id}`) };
+  await post("/campaign/conversations/{conversation_id}/correct", { path: { conversation_id }, body });
+  return { successMessage: t("reports.corrected"), stored: { id: body.id } };
+}
+
+/**
+ * Corrects the report that this form has stored, and points `stored` at the correction, which the undo then voids.
+ * @type {(stored: {id: string}, draft: Draft, values: Values) => Promise<MutationResult>}
+ */
+async function replaceFirst(stored, draft, values) {
+  const result = await correctReport(stored.id, draft, values);
+  stored.id = result.stored.id;
+  const successMessage = draft.id ? result.successMessage : t("reports.added", { count: values.number("count") });
+  return { successMessage, stored };
 }
 
 /** @param {string} conversation_id */

@@ -61,6 +61,7 @@ export default {
     other: "{count} house numbers in the file have no street, and are not in the list.",
   },
   "addresses.title": "Import addresses",
+  "addresses.too_many_doors": "The list has more than 100,000 doors. Import one part at a time.",
   "addresses.too_large": "The file is larger than {limit} MB. Get only the addresses of your town.",
   "addresses.too_long": "The list has more than {limit} lines. Import one part at a time.",
   "addresses.too_many":
@@ -213,6 +214,8 @@ export default {
   "doors.about.uncounted": "The volunteer finished the area. It is handed out again in the next round.",
   "doors.add_entrance": "Another entrance",
   "doors.address": "Address or entrance",
+  "doors.addresses_changed":
+    "Somebody else has just changed the addresses, so nothing was saved. They are now: {addresses}. Check the form, and save again.",
   "doors.area": "Area",
   "doors.areas": "Areas",
   "doors.assigned_at": "Got the area",
@@ -223,9 +226,12 @@ export default {
   "doors.change": "Change",
   "doors.change_title": "Change {name}",
   "doors.code_about": "Let the volunteers scan the code, or send the link. You can show it until you leave the page.",
+  "doors.code_lost": "The canvass is on, but its code did not reach this page. Choose “Show a new code”.",
   "doors.code_title": "The code for the canvass",
   "doors.conversations": "Conversations",
   "doors.count_first": "First enter floors and doors for every address.",
+  "doors.ended_with_areas":
+    "The canvass has ended, but the phones still have their areas. You can also take them back in the list.",
   "doors.totals_about":
     "“Doors left” covers the current round, which is one pass through an area. Goals shows all of this year's conversations, including those held elsewhere.",
   "doors.totals": "All areas, since the start",
@@ -361,6 +367,7 @@ export default {
   "doors.without_map": "Continue without a map",
   "doors.zoom_in": "Zoom in",
   "doors.zoom_out": "Zoom out",
+  "columns.not_remembered": "Your choice of columns is not saved for the next file.",
   "columns.title": "Columns: {used} of {all} are read",
   "columns.missing":
     "Samtal expected a column for: {expected}. The file has these columns: {found}. Choose below what each column holds.",
@@ -463,6 +470,7 @@ export default {
     "Tell visitors what has happened, or correct a mistake. An update appears on the public page with its date, and is not mailed.",
   "petitions.told": "The message is being sent to those who signed.",
   "petitions.total": "Total",
+  "phones.areas_freed": "The areas are free.",
   "phones.link": "Phones",
   "phones.none": "There are no phones here. They appear when volunteers have scanned the code for a canvass.",
   "phones.clean_up": "Clean up",
@@ -474,13 +482,19 @@ export default {
   "phones.consequence":
     "What the phone has not sent is lost. It can report for at most ten minutes after the withdrawal.",
   "phones.place": "Unit and area",
-  "phones.result": "Reports voided: {reports}. Areas freed: {areas}.",
+  "phones.reports_voided": {
+    one: "The reports are voided, with {count} conversation.",
+    other: "The reports are voided, with {count} conversations.",
+  },
   "phones.state.ended": "Expired, but can send reports",
   "phones.state.revoked": "Withdrawn",
+  "phones.still_to_clean_up":
+    "Access is withdrawn, but the areas and reports are not dealt with. You can also choose “Clean up” later.",
   "phones.until": "Valid until",
   "phones.void_reports": "Void the reports from {day} on. This cannot be undone.",
   "phones.whole_link": "All {count} phones on the same link",
   "phones.withdraw": "Withdraw access",
+  "phones.withdrawn": "Access is withdrawn.",
   "phones.withdraw_title": "Withdraw the access of {name}?",
 
   "reports.none": "No conversations are reported yet. Begin with “Report conversations”.",

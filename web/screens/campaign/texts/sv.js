@@ -59,6 +59,7 @@ export default {
     other: "{count} husnummer i filen saknar gata och står inte i listan.",
   },
   "addresses.title": "Läs in adresser",
+  "addresses.too_many_doors": "Listan har fler än 100 000 dörrar. Läs in en del i taget.",
   "addresses.too_large": "Filen är större än {limit} MB. Hämta bara adresserna för er ort.",
   "addresses.too_long": "Listan har fler än {limit} rader. Läs in en del i taget.",
   "addresses.too_many":
@@ -204,6 +205,8 @@ export default {
   "doors.about.uncounted": "Volontären blev klar med området. Det delas ut igen i nästa omgång.",
   "doors.add_entrance": "En port till",
   "doors.address": "Adress eller trappuppgång",
+  "doors.addresses_changed":
+    "Någon annan har just ändrat adresserna, så inget sparades. De är nu: {addresses}. Kontrollera formuläret och spara igen.",
   "doors.area": "Område",
   "doors.areas": "Områden",
   "doors.assigned_at": "Fick området",
@@ -214,9 +217,12 @@ export default {
   "doors.change": "Ändra",
   "doors.change_title": "Ändra {name}",
   "doors.code_about": "Låt volontärerna skanna koden, eller skicka länken. Den kan visas tills du lämnar sidan.",
+  "doors.code_lost": "Dörrknackningen är igång, men koden kom inte fram till den här sidan. Välj ”Visa en ny kod”.",
   "doors.code_title": "Dörrknackningens kod",
   "doors.conversations": "Samtal",
   "doors.count_first": "Skriv våningar och dörrar för alla adresser först.",
+  "doors.ended_with_areas":
+    "Dörrknackningen är avslutad, men telefonerna har kvar sina områden. Du kan också ta tillbaka dem i listan.",
   "doors.totals_about":
     "”Dörrar kvar” gäller den pågående omgången, alltså ett varv genom området. Under Mål ser du årets alla samtal, också de som har förts på andra platser.",
   "doors.totals": "Alla områden, sedan starten",
@@ -351,6 +357,7 @@ export default {
   "doors.without_map": "Fortsätt utan karta",
   "doors.zoom_in": "Närmare",
   "doors.zoom_out": "Längre bort",
+  "columns.not_remembered": "Ditt val av kolumner är inte sparat till nästa fil.",
   "columns.title": "Kolumner: {used} av {all} läses",
   "columns.missing":
     "Samtal väntade sig en kolumn för: {expected}. Filen har dessa kolumner: {found}. Välj nedan vad varje kolumn innehåller.",
@@ -450,6 +457,7 @@ export default {
     "Berätta vad som har hänt, eller rätta ett fel. En uppdatering visas med datum på den offentliga sidan och mejlas inte.",
   "petitions.told": "Beskedet skickas till dem som skrev under.",
   "petitions.total": "Totalt",
+  "phones.areas_freed": "Områdena är lediga.",
   "phones.link": "Telefoner",
   "phones.none": "Här finns inga telefoner. De visas när volontärer har skannat koden för en dörrknackning.",
   "phones.clean_up": "Städa upp",
@@ -461,13 +469,19 @@ export default {
   "phones.consequence":
     "Det som telefonen inte har skickat försvinner. Den kan rapportera i högst tio minuter efter avstängningen.",
   "phones.place": "Enhet och område",
-  "phones.result": "Strukna rapporter: {reports}. Frigjorda områden: {areas}.",
+  "phones.reports_voided": {
+    one: "Rapporterna är strukna, med {count} samtal.",
+    other: "Rapporterna är strukna, med {count} samtal.",
+  },
   "phones.state.ended": "Utgången, men kan skicka rapporter",
   "phones.state.revoked": "Avstängd",
+  "phones.still_to_clean_up":
+    "Åtkomsten är avstängd, men områdena och rapporterna är inte åtgärdade. Du kan också välja ”Städa upp” senare.",
   "phones.until": "Gäller till",
   "phones.void_reports": "Stryk rapporterna från och med {day}. Det går inte att ångra.",
   "phones.whole_link": "Alla {count} telefoner på samma länk",
   "phones.withdraw": "Stäng av",
+  "phones.withdrawn": "Åtkomsten är avstängd.",
   "phones.withdraw_title": "Stäng av {name}?",
 
   "reports.none": "Inga samtal är rapporterade än. Börja med ”Rapportera samtal”.",

@@ -1,21 +1,54 @@
+/** The dialogs that add a workplace and rename it. */
+
+/** @import { Fields, Values } from "../../../ui/fields.js" */
+import { patch, post, remove } from "../../../api/client.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { t } from "../texts/index.js";
 
+/** @type {(fields: Fields, value: string) => unknown} */
+const renderNameField = (fields, value) =>
+  fields.input("name", t("campaigns.name"), {
+    ...limits.WorkplaceRequest.name,
+    value,
+    hint: t("workplaces.name_hint"),
+    errorMessage: t("campaigns.impersonal"),
+  });
+
 /**
- * Asks for the name of a workplace.
- * @param {string} title
- * @param {string} value
- * @param {(name: string) => Promise<import("../../../ui/mutation.js").MutationResult>} save
+ * @param {string} workplace_id
+ * @param {Values} values
  */
-export const openNameForm = (title, value, save) =>
+async function saveName(workplace_id, values) {
+  const { changes, earlier } = values.diff((version) => ({ name: version.text("name") }));
+  /** @param {{name?: string}} body */
+  const send = async ({ name }) => {
+    if (name) await patch("/campaign/workplaces/{workplace_id}", { path: { workplace_id }, body: { name } });
+  };
+  await send(changes);
+  return { successMessage: t("workplaces.saved"), undo: () => send(earlier) };
+}
+
+/** @param {string} unit */
+export const addWorkplace = (unit) =>
   openFormDialog({
-    title,
-    fields: (fields) =>
-      fields.input("name", t("campaigns.name"), {
-        value,
-        maxLength: 200,
-        hint: t("workplaces.name_hint"),
-        errorMessage: t("campaigns.impersonal"),
-      }),
-    save: (values) => save(values.text("name")),
+    title: t("workplaces.new"),
+    fields: (fields) => renderNameField(fields, ""),
+    save: async (values) => {
+      const { id } = values;
+      await post("/campaign/workplaces", { body: { id, unit, name: values.text("name") } });
+      return {
+        successMessage: t("workplaces.saved"),
+        undo: () => remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } }),
+      };
+    },
+    change: (values) => saveName(values.id, values),
+  });
+
+/** @param {{id: string, name: string}} workplace */
+export const renameWorkplace = ({ id, name }) =>
+  openFormDialog({
+    title: t("workplaces.rename"),
+    fields: (fields) => renderNameField(fields, name),
+    change: (values) => saveName(id, values),
   });

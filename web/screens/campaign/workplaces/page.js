@@ -1,8 +1,7 @@
 /** `/doors/workplaces`: a unit's workplaces, with this year's conversations. */
 
 /** @import { Screen } from "../../../types.js" */
-import { get, getAll, post, remove } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { get, getAll } from "../../../api/client.js";
 import { compareTexts, formatDay, formatNumber } from "../../../texts/formats.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button, card, emptyState } from "../../../ui/layout.js";
@@ -13,7 +12,7 @@ import { buildUrl } from "../../../ui/url.js";
 import { renderNumbers } from "../figures.js";
 import { renderSectionPage } from "../sections.js";
 import { t } from "../texts/index.js";
-import { openNameForm } from "./name_form.js";
+import { addWorkplace } from "./name_form.js";
 
 /** @typedef {Awaited<ReturnType<typeof fetchWorkplaces>>} Workplaces */
 /** @typedef {Workplaces["rows"][number]} Row */
@@ -32,18 +31,6 @@ async function fetchWorkplaces(unit) {
     ...byName.get(workplace.name),
   }));
   return { rows: rows.sort((a, b) => compareTexts(a.name, b.name)), reached };
-}
-
-/** @param {string} unit */
-function addWorkplace(unit) {
-  const id = newId();
-  return openNameForm(t("workplaces.new"), "", async (name) => {
-    await post("/campaign/workplaces", { body: { id, unit, name } });
-    return {
-      successMessage: t("workplaces.saved"),
-      undo: () => remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } }),
-    };
-  });
 }
 
 /**

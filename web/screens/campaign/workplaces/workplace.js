@@ -7,13 +7,13 @@
  */
 
 /** @import { Screen, Unit } from "../../../types.js" */
-import { get, patch, remove } from "../../../api/client.js";
+import { get, remove } from "../../../api/client.js";
 import { planActivity } from "../../../features/activities/activity_form.js";
 import { FIRST_KIND, kindWith } from "../../../features/activities/details.js";
 import { formatInstant } from "../../../texts/formats.js";
 import { html } from "../../../ui/html.js";
 import { button, card, dateBadge, emptyState, itemList, page } from "../../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
@@ -21,7 +21,7 @@ import { renderAddReportButton } from "../results/report_form.js";
 import { createReportList } from "../results/report_list.js";
 import { backTo, isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
-import { openNameForm } from "./name_form.js";
+import { renameWorkplace } from "./name_form.js";
 
 /**
  * @typedef {object} Rights
@@ -120,17 +120,6 @@ function renderActivitiesCard(workplace) {
 }
 
 /** @param {Workplace} workplace */
-function renameWorkplace({ id, name: oldName }) {
-  /** @param {string} name */
-  const saveName = (name) =>
-    patch("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id }, body: { name } });
-  return openNameForm(t("workplaces.rename"), oldName, async (newName) => {
-    await saveName(newName);
-    return { successMessage: t("workplaces.saved"), undo: () => saveName(oldName) };
-  });
-}
-
-/** @param {Workplace} workplace */
 function deleteWorkplace({ id, name }) {
   const question = {
     title: t("doors.delete_title", { name }),
@@ -139,6 +128,6 @@ function deleteWorkplace({ id, name }) {
   };
   return confirmAndMutate(question, async () => {
     await remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } });
-    return navigateWithToast(backTo("workplaces").href, t("workplaces.deleted"));
+    return { successMessage: t("workplaces.deleted"), goTo: backTo("workplaces").href };
   });
 }

@@ -1,0 +1,164 @@
+"""Tests for the routes that change many areas at once: an import, its undo, and their campaigns."""
+
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from infra.localisation import clock
+from tests.campaign.client import Client
+from tests.campaign.factories.areas import Row, square
+
+UNIT = "1280"
+HOUSE = {"label": "Storgatan 4", "floors": 2, "doors": 3}
+TOWER = {"label": "Storgatan 6", "floors": 20, "doors": 50}
+
+
+def area(name: str = "Centrum", **changes: Any) -> Row:
+    return {"id": str(uuid4()), "name": name, "mode": "visits", "entrances": [HOUSE], **changes}
+
+
+def stored(campaign: Client) -> dict[str, Row]:
+    return {row["id"]: row for row in campaign.read(f"/areas?unit={UNIT}&limit=500")["items"]}
+
+
+def import_areas(campaign: Client, *areas: Row, **more: Any) -> tuple[int, Any]:
+    return campaign.post("/areas/import", {"unit": UNIT, "areas": areas, **more})
+
+
+def new_empty_area(campaign: Client, unit: str = UNIT) -> str:
+    return campaign.create("/areas", {"unit": unit, "name": "Tomt", "door_count": 40})
+
+
+def filling(area_id: str, entrance: Row = HOUSE) -> Row:
+    return {"area_id": area_id, "name": "Fyllt", "entrances": [entrance], "earlier_entrances": []}
+
+
+def new_campaign(campaign: Client) -> str:
+    body = {"unit": "SE", "name": "Våren", "method": "listen", "starts_on": str(clock.today())}
+    return campaign.create("/campaigns", body)
+
+
+def test_import_stores_areas_with_their_doors_in_order_and_once(campaign: Client) -> None:
+    before = stored(campaign)
+    areas = [area(f"Centrum {number}") for number in range(1, 21)]
+
+    answers = [import_areas(campaign, *areas, district="12800101") for _ in range(2)]
+
+    assert answers == [(200, {})] * 2
+    new = [row for key, row in stored(campaign).items() if key not in before]
+    assert [row["name"] for row in new] == [row["name"] for row in areas]
+    assert {(row["door_count"], row["district"]) for row in new} == {(6, "12800101")}
+    doors = campaign.read(f"/areas/{areas[-1]['id']}/next")["doors"]
+    assert [door["door"] for door in doors[2:4]] == ["1.1.3", "1.2.1"]
+
+
+def test_outlines_may_overlap(campaign: Client) -> None:
+    outlines = [area(mode="tally", entrances=[], polygon=square(0)) for _ in range(2)]
+
+    assert import_areas(campaign, *outlines)[0] == 200
+
+    assert [stored(campaign)[row["id"]]["exclusive"] for row in outlines] == [False, False]
+
+
+@pytest.mark.parametrize(
+    ("last", "more", "field"),
+    [
+        (area(entrances=[TOWER, HOUSE]), {}, "areas.1.entrances"),
+        (area(entrances=[{"label": "Storgatan 8"}]), {}, "areas.1.mode"),
+        (area(), {"campaign_id": str(uuid4())}, "campaign_id"),
+    ],
+)
+def test_refused_import_stores_nothing(campaign: Client, last: Row, more: Row, field: str) -> None:
+    existing = filling(new_empty_area(campaign))
+    before = stored(campaign)
+
+    status, problem = import_areas(campaign, area(), last, existing=existing, **more)
+
+    assert (status, list(problem["errors"])) == (422, [field])
+    assert stored(campaign) == before
+
+
+def test_import_with_a_taken_id_stores_nothing(campaign: Client) -> None:
+    taken = new_empty_area(campaign)
+    before = stored(campaign)
+
+    _, problem = import_areas(campaign, area(), area(id=taken))
+
+    assert problem["type"] == "id_in_use"
+    assert stored(campaign) == before
+
+
+def test_import_of_too_many_doors_states_the_limit(campaign: Client) -> None:
+    status, problem = import_areas(campaign, *(area(entrances=[TOWER]) for _ in range(101)))
+
+    assert status == 422
+    assert problem["errors"] == {"areas": ["Have 101,000 doors. Import at most 100,000 at a time."]}
+
+
+def test_import_does_not_replace_addresses_that_somebody_else_added(campaign: Client) -> None:
+    area_id = new_empty_area(campaign)
+    answers = [import_areas(campaign, existing=filling(area_id))[0] for _ in range(2)]
+
+    _, problem = import_areas(campaign, existing=filling(area_id, TOWER))
+
+    assert answers == [200, 200]
+    assert problem["type"] == "stale_revision"
+    assert stored(campaign)[area_id]["entrances"] == [HOUSE]
+
+
+def test_undo_restores_what_was_there_and_can_be_repeated(campaign: Client) -> None:
+    area_id = new_empty_area(campaign)
+    before = stored(campaign)
+    new = area()
+    import_areas(campaign, new, existing=filling(area_id))
+    emptying = {"area_id": area_id, "name": "Tomt", "door_count": 40, "entrances": []}
+    undo = {"unit": UNIT, "area_ids": [new["id"]], "existing": emptying}
+
+    assert [campaign.post("/areas/import/void", undo)[0] for _ in range(2)] == [200, 200]
+    assert stored(campaign) == before
+
+
+def test_undo_deletes_nothing_once_an_area_is_assigned(campaign: Client) -> None:
+    areas = [area(), area()]
+    import_areas(campaign, *areas)
+    assignment = {"assignee": "1", "until": clock.rfc3339(clock.now() + timedelta(hours=1))}
+    campaign.create(f"/areas/{areas[1]['id']}/assignments", assignment)
+    before = stored(campaign)
+
+    undo = {"unit": UNIT, "area_ids": [row["id"] for row in areas]}
+    assert campaign.post("/areas/import/void", undo)[1]["type"] == "area_in_use"
+    assert stored(campaign) == before
+
+
+def test_area_of_another_unit_is_out_of_reach(campaign: Client) -> None:
+    foreign = new_empty_area(campaign, "0180")
+    before = campaign.read(f"/areas/{foreign}")
+    move = {"area_id": foreign, "earlier_campaign_id": None, "campaign_id": new_campaign(campaign)}
+    requests = {
+        "/areas/import": {"areas": [], "existing": filling(foreign)},
+        "/areas/import/void": {"area_ids": [foreign]},
+        "/areas/campaigns": {"moves": [move]},
+    }
+
+    statuses = [
+        campaign.post(path, {"unit": UNIT, **body}, unit=UNIT)[0] for path, body in requests.items()
+    ]
+
+    assert statuses == [422, 200, 422]
+    assert campaign.read(f"/areas/{foreign}") == before
+
+
+def test_areas_move_together_and_not_over_a_newer_choice(campaign: Client) -> None:
+    first, second = (new_empty_area(campaign) for _ in range(2))
+    spring, autumn = (new_campaign(campaign) for _ in range(2))
+
+    def choose(campaign_id: str, *area_ids: str) -> int:
+        move = {"earlier_campaign_id": None, "campaign_id": campaign_id}
+        moves = [{"area_id": area_id, **move} for area_id in area_ids]
+        return campaign.post("/areas/campaigns", {"unit": "skane", "moves": moves})[0]
+
+    assert [choose(spring, second), choose(spring, second)] == [200, 200]
+    assert choose(autumn, first, second) == 409
+    assert [stored(campaign)[key]["campaign_id"] for key in (first, second)] == [None, spring]

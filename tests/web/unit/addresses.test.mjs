@@ -11,7 +11,7 @@ const { listAddresses } = await import("../../../web/screens/campaign/import/add
 const { openAddresses } = await import("../../../web/screens/campaign/import/address_file.js");
 const { divide, planAreas } = await import("../../../web/screens/campaign/import/area_plan.js");
 const { readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
-const { AreaBatch } = await import("../../../web/screens/campaign/import/area_batch.js");
+const { importAddresses } = await import("../../../web/screens/campaign/import/area_import.js");
 
 const ring = (from, to) => [0, 1, 2, 3, 0].map((corner) => [corner % 3 ? to : from, corner > 1 ? to : from]);
 const WITH_HOLE = [{ type: "Polygon", coordinates: [ring(0, 10), ring(4, 6)] }];
@@ -177,31 +177,15 @@ test("an unread column is named if it tells duplicates apart", async () => {
   assert.deepEqual((await readList(rows.join("\n"))).differing, ["Flygel"]);
 });
 
-test("a retry stores the addresses that an unanswered attempt put into the empty area", async (context) => {
-  const emptyArea = { id: "empty", entrances: [] };
-  const afterLostResponse = { ...emptyArea, entrances: [{ label: "Ågatan 1" }] };
-  const patches = [];
-  context.mock.method(globalThis, "fetch", async (_url, { method, body }) => {
-    if (method === "PATCH") patches.push(JSON.parse(body));
-    // This one body serves as both the access token and the list of areas.
-    return Response.json({ token: "t", items: [afterLostResponse], next: null });
-  });
-  const choices = { name: "Centrum", size: { doors: 60, addresses: 40 }, isByDoor: false };
-  await new AreaBatch("1280", "12800101", emptyArea).store(readAddresses("Ågatan 1\nÅgatan 2"), choices);
-  assert.deepEqual(
-    patches[0].entrances.map(({ label }) => label),
-    ["Ågatan 1", "Ågatan 2"],
-  );
-});
-
 test("a new area does not repeat a number after an earlier area was deleted", async (context) => {
   const items = [2, 3].map((id) => ({ id, name: `Centrum ${id}`, entrances: [{ label: `Ågatan ${id}` }] }));
   const names = [];
-  context.mock.method(globalThis, "fetch", async (url, { method, body }) => {
-    if (method === "POST" && String(url).endsWith("/areas")) names.push(JSON.parse(body).name);
+  context.mock.method(globalThis, "fetch", async (url, { body }) => {
+    if (String(url).endsWith("/areas/import")) names.push(...JSON.parse(body).areas.map(({ name }) => name));
+    // This one body serves as both the access token and the list of areas.
     return Response.json({ token: "t", items, next: null });
   });
-  const choices = { name: "Centrum", size: { doors: 60, addresses: 40 }, isByDoor: false };
-  await new AreaBatch("1280", "12800101").store(readAddresses("Ågatan 1"), choices);
+  const choices = { name: "Centrum", size: { doors: 60, addresses: 40 }, isByDoor: false, idFor: String };
+  await importAddresses(readAddresses("Ågatan 1"), { unit: "1280", district: "12800101" }, choices);
   assert.deepEqual(names, ["Centrum 4"]);
 });

@@ -7,4 +7,10 @@ export const MAY_WRITE_TWICE = {
 };
 
 /** The places whose writes belong to no action. */
-export const NO_ACTION = {};
+export const NO_ACTION = {
+  "canvass/deliveries:": "The phone's stored queue repeats each report until it is answered.",
+  "canvass/link:fetchLink": "It only reads. The phone's pages are too small to load the client that has `lookUp`.",
+  "screens/volunteer/area:": "The phone keeps its request for an area, and its area, until the server has answered.",
+  "screens/volunteer/menu:": "Signing out and asking for a pairing code have no input, and can simply be done again.",
+  "screens/volunteer/proposal:": "The phone's page has no `Form`. A retry has the same id, and says if the first stands.",
+};

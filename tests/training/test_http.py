@@ -167,27 +167,25 @@ def test_completion_in_unknown_session_returns_404(
     assert client.call("POST", f"/sessions/{uuid4()}/completions", completion_body)[0] == 404
 
 
-def test_withdrawing_offer_reopens_obligation(client: Client, members: dict[str, UUID]) -> None:
-    offer = {
-        "id": str(uuid4()),
-        "member_id": str(members["ingrid"]),
-        "session_id": SESSION_IDS[EDUCATION],
-        "offered_on": str(TODAY),
-    }
-    assert client.call("POST", "/offers", {"offers": [offer]})[0] == 200
-    path = f"/offers/{offer['id']}/withdraw"
-    status, answer = client.call("POST", path, {})
-    assert status == 200
-    assert answer["id"] == offer["id"]
-    assert answer["withdrawn_at"]
-    status, repeated = client.call("POST", path, {})
-    assert status == 200
-    assert repeated == answer
-    assert client.call("POST", path, {"why": "x"})[0] == 422
-    assert client.call("POST", path, {}, unit="0180")[0] == 403
-    assert client.call("POST", f"/offers/{uuid4()}/withdraw", {})[0] == 404
-    owed = client.call("GET", f"/obligations?unit=skane&kind={EDUCATION}&status=open")[1]["items"]
-    assert offer["member_id"] in {obligation["member_id"] for obligation in owed}
+def test_several_offers_are_withdrawn_together_or_not_at_all(
+    client: Client, members: dict[str, UUID]
+) -> None:
+    member_id = str(members["ingrid"])
+    offer = {"member_id": member_id, "session_id": SESSION_IDS[EDUCATION], "offered_on": str(TODAY)}
+    ids = [str(uuid4()), str(uuid4())]
+    offers = [{"id": offer_id, **offer} for offer_id in ids]
+    assert client.call("POST", "/offers", {"offers": offers})[0] == 200
+
+    def is_owed() -> bool:
+        owed = client.call("GET", f"/obligations?unit=skane&kind={EDUCATION}&status=open")[1]
+        return member_id in {obligation["member_id"] for obligation in owed["items"]}
+
+    assert client.call("POST", "/offers/withdraw", {"offer_ids": [*ids, str(uuid4())]})[0] == 404
+    assert client.call("POST", "/offers/withdraw", {"offer_ids": ids}, unit="0180")[0] == 403
+    assert not is_owed()
+    for _ in range(2):
+        assert client.call("POST", "/offers/withdraw", {"offer_ids": ids})[0] == 200
+    assert is_owed()
 
 
 def test_party_summary_is_broken_down_by_district(client: Client) -> None:

@@ -14,10 +14,19 @@ from sqlalchemy.orm import ORMExecuteState, Session
 from infra.database import Database
 from infra.domain.organisation.units import Units, load_tree
 from infra.validation.schema import EmptyRequest
-from services.training.completions.schemas import CompletionRequest
+from services.training.completions.schemas import CompletionIds, CompletionRequest, SessionReport
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
 from services.training.service import TrainingService
-from tests.training.factories import MEMBER, NOW, course, enrol, join, plan
+from tests.training.factories import (
+    MEMBER,
+    NOW,
+    OTHER,
+    course,
+    enrol,
+    join,
+    plan,
+    record_completion,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -42,6 +51,14 @@ def locked_tables() -> Iterator[list[str]]:
         ("enrol", [EnrolRequest(member_ids=[MEMBER])]),
         ("withdraw_enrolment", [MEMBER, WithdrawEnrolmentRequest()]),
         ("complete_course", [CompletionRequest(member_id=MEMBER, completed_on=NOW.date())]),
+        (
+            "report_session",
+            [
+                SessionReport(
+                    completions=[CompletionRequest(member_id=OTHER, completed_on=NOW.date())]
+                )
+            ],
+        ),
         ("enrol_self", [EmptyRequest()]),
         ("withdraw_self", [EmptyRequest()]),
     ],
@@ -51,7 +68,7 @@ def test_route_locks_member_before_session(
 ) -> None:
     with database.transaction() as session:
         tree = load_tree(session)
-        join(session, MEMBER)
+        join(session, MEMBER, OTHER)
         course_session = plan(session, tree, course(session, tree), starts_at=NOW)
         enrol(session, course_session, MEMBER)
     caller = Mock(unit="SE", require_person=lambda: Mock(member_id=MEMBER))
@@ -61,3 +78,23 @@ def test_route_locks_member_before_session(
     getattr(service, operation)(course_session.id, *arguments)
 
     assert locked_tables[:2] == ["known_member", "course_session"]
+
+
+@pytest.mark.usefixtures("fixed_now")
+def test_voiding_several_completions_locks_each_table_once_and_in_order(
+    database: Database, locked_tables: list[str]
+) -> None:
+    with database.transaction() as session:
+        tree = load_tree(session)
+        join(session, MEMBER, OTHER)
+        course_session = plan(session, tree, course(session, tree), starts_at=NOW)
+        ids = [
+            record_completion(session, course_session, member_id, NOW.date()).value.id
+            for member_id in (MEMBER, OTHER)
+        ]
+    service = worker_factory(TrainingService, database=database, units=Units(), caller=Mock())
+    locked_tables.clear()
+
+    service.void_completions(CompletionIds(completion_ids=ids))
+
+    assert locked_tables == ["known_member", "course_session", "obligation"]

@@ -17,7 +17,7 @@ from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
-from services.training.completions import queries, schemas, use_cases, voiding
+from services.training.completions import queries, schemas, session_reports, use_cases, voiding
 from services.training.completions.introduction import (
     IntroductionRequest,
     IntroductionResponse,
@@ -125,6 +125,41 @@ class CompletionEntrypoints(Service):
         """Void a mistaken course completion. The party may then have to offer the course again."""
         can_access = partial(self.caller.can_access, tree)
         return voiding.void_completion(session, can_access, completion_id)
+
+    @http(
+        "POST",
+        "/sessions/<uuid:session_id>/report",
+        "training:write",
+        handler_authorises=("session_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def report_session(
+        self, session: Session, tree: Tree, session_id: UUID, body: schemas.SessionReport
+    ) -> schemas.CompletionIds:
+        """Record who completed the course in a session, and enrol those who came without a seat.
+
+        The response leaves out the completions that are refused. If all are, so is the request.
+        """
+        course_session = get_row(session, CourseSession, session_id)
+        can_access = partial(self.caller.can_access, tree)
+        recorded = session_reports.report_session(session, can_access, course_session, body)
+        return schemas.CompletionIds(completion_ids=[completion.id for completion in recorded])
+
+    @http(
+        "POST",
+        "/completions/void",
+        "training:write",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def void_completions(
+        self, session: Session, tree: Tree, body: schemas.CompletionIds
+    ) -> schemas.CompletionIds:
+        """Void several course completions. If one is refused, none is voided."""
+        can_access = partial(self.caller.can_access, tree)
+        voiding.void_completions(session, can_access, body.completion_ids)
+        return body
 
     @http("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:

@@ -1,8 +1,12 @@
 from dataclasses import dataclass
 from datetime import date, datetime
+from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import UnitCode
+from marshmallow.validate import Length
+
+from infra.validation.fields import UnitCode, check_distinct
+from services.training.enrolments.schemas import MAX_MEMBERS
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,3 +38,15 @@ class CompletionResponse(CompletionRequest):
 @dataclass(frozen=True, kw_only=True)
 class CompletionVoidRequest:
     pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionReport:
+    """Who completed the course in a session."""
+
+    completions: Annotated[list[CompletionRequest], Length(1, MAX_MEMBERS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionIds:
+    completion_ids: Annotated[list[UUID], Length(1, MAX_MEMBERS), check_distinct]

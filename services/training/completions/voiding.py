@@ -12,6 +12,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.chunks import in_chunks
 from infra.database.queries import get_row
 from infra.events import outbox
 from infra.localisation import clock
@@ -33,6 +34,9 @@ from services.training.obligations.use_cases import (
     recompute_members,
 )
 
+COMPLETIONS_PER_CHUNK = 50
+"""`in_chunks` lets the process serve other requests after this many rows. It commits nothing."""
+
 
 def void_completion(
     session: Session, can_access: UnitAccessCheck, completion_id: UUID
@@ -41,29 +45,48 @@ def void_completion(
 
     The call is idempotent.
     """
-    completion = get_row(session, Completion, completion_id)
-    lock_and_follow_merges(session, [completion.member_id])
-    # Another request may have changed the completion while this one waited for the lock.
-    session.refresh(completion)
+    [completion] = void_completions(session, can_access, [completion_id])
+    return completion
+
+
+def void_completions(
+    session: Session, can_access: UnitAccessCheck, completion_ids: Sequence[UUID]
+) -> list[Completion]:
+    """Void several completions, or none if the caller may not void them all."""
+    completions = [get_row(session, Completion, completion_id) for completion_id in completion_ids]
+    lock_and_follow_merges(session, {completion.member_id for completion in completions})
+    member_ids = set()
+    for chunk in in_chunks(completions, COMPLETIONS_PER_CHUNK):
+        for completion in chunk:
+            # Another request may have changed the completion while this one waited for the lock.
+            session.refresh(completion)
+            if _void_one(session, can_access, completion):
+                member_ids.add(completion.member_id)
+    if member_ids:
+        # Course sessions are locked before obligations, which `recompute_members` locks.
+        booked = lock_sessions_of(session, member_ids)
+        recompute_members(session, causes=dict.fromkeys(member_ids))  # No event caused this.
+        # A waiting list passes over those who have completed the course, so a seat may be due now.
+        for booked_session in booked:
+            refresh_seats(session, booked_session)
+    return completions
+
+
+def _void_one(session: Session, can_access: UnitAccessCheck, completion: Completion) -> bool:
+    """Void the completion of a locked member, and return whether it counted until now."""
     course_session = get_row(session, CourseSession, completion.session_id)
-    member_id = completion.member_id
-    is_own_member = is_within_reach(session, can_access, member_id)
+    is_own_member = is_within_reach(session, can_access, completion.member_id)
     if not may_record_in(can_access, course_session, is_own_member):
         raise no_access_to_session()
     # `is_duplicate` marks a completion that a merge voided, and that undoing the merge restores.
     # Clear it, because a completion that an officer has voided must stay void.
     completion.is_duplicate = False
-    if completion.voided_at is None:
-        completion.voided_at = clock.now()
-        session.flush()
-        _publish(session, CourseCompletionVoided, completion)
-        # Course sessions are locked before obligations, which `recompute_members` locks.
-        booked = lock_sessions_of(session, [member_id])
-        recompute_members(session, causes={member_id: None})  # No event caused this change.
-        # A waiting list passes over those who have completed the course, so a seat may be due now.
-        for booked_session in booked:
-            refresh_seats(session, booked_session)
-    return completion
+    if completion.voided_at is not None:
+        return False
+    completion.voided_at = clock.now()
+    session.flush()
+    _publish(session, CourseCompletionVoided, completion)
+    return True
 
 
 def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:

@@ -21,7 +21,11 @@ from services.training.courses.models import (
     Course,
     CourseSession,
 )
-from services.training.courses.prerequisites import check_prerequisites, insert_prerequisites
+from services.training.courses.prerequisites import (
+    check_prerequisites,
+    insert_prerequisites,
+    require_courses,
+)
 from services.training.courses.sessions import sync_self_paced_session
 
 
@@ -84,6 +88,9 @@ def create_first_courses(session: Session) -> None:
 def change_course(session: Session, course: Course, change: CourseChange) -> None:
     """Apply the provided fields to the course. The caller must hold the row lock."""
     changes = dict(provided_fields(change))
+    earlier_required = changes.pop("earlier_required")
+    if "required" in changes:
+        require_courses(session, course, changes.pop("required"), earlier_required)
     if "partner_names" in changes:
         # An empty list is stored as None, so convert it before comparing.
         changes["partner_names"] = changes["partner_names"] or None

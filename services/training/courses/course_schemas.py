@@ -59,6 +59,9 @@ class CourseChange:
     partner_names: Partners = UNSET
     always_open: bool = UNSET
     link: Link | None = UNSET
+    required: Prerequisites = UNSET
+    earlier_required: Prerequisites | None = None
+    """The `required` that you read. With it, only your additions and removals are applied."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -72,8 +75,3 @@ class CourseResponse(CourseRequest):
 class CoursesQuery(UnitPageQuery):
     kind: Annotated[str | None, ChoiceField(*COURSE_KINDS)] = None
     """Only courses of this kind."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class RequiredRequest:
-    required: Prerequisites

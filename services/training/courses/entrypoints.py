@@ -89,22 +89,8 @@ class CourseEntrypoints(Service):
     def change_course(
         self, session: Session, course: Course, body: course_schemas.CourseChange
     ) -> course_schemas.CourseResponse:
-        """Change a course's title, description or co-organisers, or make it self-paced."""
+        """Change a course's texts, co-organisers or prerequisites, or make it self-paced."""
         catalogue.change_course(session, course, body)
-        return _course_responses(session, [course])[0]
-
-    @http(
-        "PUT",
-        "/courses/<uuid:course_id>/required",
-        "training:write",
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def set_required_courses(
-        self, session: Session, course: Course, body: course_schemas.RequiredRequest
-    ) -> course_schemas.CourseResponse:
-        """Replace the courses that must be completed before this one."""
-        prerequisites.require_courses(session, course, body.required)
         return _course_responses(session, [course])[0]
 
     @http("GET", "/courses", "training:read", in_stable_api=True)

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.database import AdvisoryLock, advisory_lock, insert_ignore
+from infra.domain.list_edits import merge_list_edit
 from services.training.courses.models import Course, Requirement
 
 MAX_REQUIRED_IN_TOTAL = 500
@@ -27,11 +28,15 @@ def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUI
     return required
 
 
-def require_courses(session: Session, course: Course, required: list[UUID]) -> None:
-    """Replace a course's prerequisites."""
+def require_courses(
+    session: Session, course: Course, required: list[UUID], earlier: list[UUID] | None = None
+) -> None:
+    """Replace a course's prerequisites, or apply only their difference from `earlier`."""
     # Without the lock, two concurrent requests could create a cycle of prerequisites.
     advisory_lock(session, AdvisoryLock.COURSE_PREREQUISITES)
-    if set(required_courses(session, [course.id])[course.id]) == set(required):
+    stored = required_courses(session, [course.id])[course.id]
+    required = merge_list_edit(stored, earlier, required)
+    if set(stored) == set(required):
         return
     check_prerequisites(session, course.id, required)
     session.execute(delete(Requirement).where(Requirement.course_id == course.id))

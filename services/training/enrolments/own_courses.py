@@ -226,8 +226,9 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
     _check_not_over(course_session)
     if problem := find_obstacle(course_session, prerequisites_of(session, course_session), member):
         raise problem
-    # This raises TooManyRequests if the member has passed the daily limit of enrolments.
-    count_own_action(session, "enrol", member_id)
+    enrolment = enrolment_of(session, course_session, member_id)
+    if enrolment is None or enrolment.state == "withdrawn":
+        count_own_action(session, "enrol", member_id)  # Raises if over the daily limit.
     return enrol_members(session, course_session, [member_id], {member_id: member})[0]
 
 

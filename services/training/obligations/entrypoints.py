@@ -4,6 +4,7 @@ from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
+from marshmallow.validate import Length
 from sqlalchemy.orm import Session
 
 from infra.database.idempotent_create import CreateResult
@@ -15,7 +16,7 @@ from infra.service import Service, event_handler, http, timer
 from infra.transport.http import RawResponse, batch, exports
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
-from infra.validation.schema import EmptyRequest
+from infra.validation.fields import check_distinct
 from services.training.obligations import (
     offer_withdrawals,
     offers,
@@ -44,6 +45,11 @@ class OffersBatch(Batch):
     """Up to 1,000 records that a member was offered a course. Each is validated separately."""
 
     items: Annotated[list[Any], BatchItems(schemas.OfferRequest)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfferIds:
+    offer_ids: Annotated[list[UUID], Length(1, batch.MAX_ITEMS), check_distinct]
 
 
 class ObligationEntrypoints(Service):
@@ -133,22 +139,16 @@ class ObligationEntrypoints(Service):
 
     @http(
         "POST",
-        "/offers/<uuid:offer_id>/withdraw",
+        "/offers/withdraw",
         "training:offer",
-        response=schemas.OfferResponse,
-        handler_authorises=("offer_id",),
         needs_recent_passkey=False,
         change_log_retention="short",
     )
-    def withdraw_offer(
-        self, session: Session, tree: Tree, offer_id: UUID, body: EmptyRequest
-    ) -> Offer:
-        """Withdraw a training offer.
-
-        The member is then owed an offer again, unless they had another or completed a course.
-        """
+    def withdraw_offers(self, session: Session, tree: Tree, body: OfferIds) -> OfferIds:
+        """Withdraw several training offers. If one is refused, none is withdrawn."""
         can_access = partial(self.caller.can_access, tree)
-        return offer_withdrawals.withdraw_offer(session, can_access, offer_id).value
+        offer_withdrawals.withdraw_offers(session, can_access, body.offer_ids)
+        return body
 
     @http(
         "POST",

@@ -6,11 +6,13 @@ is kept, but no longer counts, so the obligation is recomputed and may become op
 To avoid deadlocks, members and course sessions are locked first, then obligations, and then offers.
 """
 
+from collections.abc import Sequence
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, select, update
 from sqlalchemy.orm import Session
 
+from infra.core.chunks import in_chunks
 from infra.core.errors import NotFound, recheck_after_pending_events
 from infra.database import Updated
 from infra.database.queries import get_row
@@ -20,6 +22,7 @@ from services.training.known_members import lock_and_follow_merges
 from services.training.obligations.member_state import member_states
 from services.training.obligations.models import Obligation
 from services.training.obligations.offers import (
+    OFFERS_PER_CHUNK,
     lock_obligations_unless_erased,
     obligations_of_offer,
     record_offers,
@@ -62,6 +65,18 @@ def replace_offers(
         outcome.result()
     for offer in replaced:
         withdraw_offer(session, can_access, offer.id)
+
+
+def withdraw_offers(
+    session: Session, can_access: UnitAccessCheck, offer_ids: Sequence[UUID]
+) -> None:
+    """Withdraw several training offers, or none if the caller may not withdraw them all."""
+    offers = [get_row(session, Offer, offer_id) for offer_id in offer_ids]
+    current_ids = lock_and_follow_merges(session, {offer.member_id for offer in offers})
+    lock_obligations(session, set(current_ids.values()))  # All at once, to keep the lock order.
+    for chunk in in_chunks(offer_ids, OFFERS_PER_CHUNK):
+        for offer_id in chunk:
+            withdraw_offer(session, can_access, offer_id)
 
 
 def withdraw_offers_of_kind(

@@ -119,16 +119,20 @@ def _completions(seeded: SeededData) -> Body:
 IN_PATHS: PathValues = {
     "completion_id": lambda seeded: seeded.training.completion(),
     "course_id": lambda seeded: seeded.training.course(),
-    "offer_id": lambda seeded: seeded.training.offer(),
     "session_id": lambda seeded: seeded.training.session_id,
 }
 
 EXAMPLES = {
     "training POST /completions/batch": Example(_completions, replay="harmless"),
     "training POST /completions/{completion_id}/void": Example(empty, replay="harmless"),
+    "training POST /completions/void": Example(
+        lambda seeded: {"completion_ids": [seeded.training.completion()]}, replay="harmless"
+    ),
     "training POST /courses": Example(_course, conflict={"title": "En annan"}),
     "training PATCH /courses/{course_id}": Example(
-        lambda _: {
+        lambda seeded: {
+            "required": [seeded.training.course_id],
+            "earlier_required": [],
             "title": "En annan kurs",
             "description": "Fem kvällar om kommunen.",
             "partner_names": ["Studieförbundet"],
@@ -136,9 +140,6 @@ EXAMPLES = {
             "always_open": True,
         },
         replay="harmless",
-    ),
-    "training PUT /courses/{course_id}/required": Example(
-        lambda seeded: {"required": [seeded.training.course_id]}, replay="harmless"
     ),
     "training PUT /introduction": Example(
         lambda _: {"texts": {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}}, replay="harmless"
@@ -181,7 +182,9 @@ EXAMPLES = {
     "training POST /offers/batch": Example(
         lambda seeded: {"items": [_offer(seeded)]}, replay="harmless"
     ),
-    "training POST /offers/{offer_id}/withdraw": Example(empty, replay="harmless"),
+    "training POST /offers/withdraw": Example(
+        lambda seeded: {"offer_ids": [seeded.training.offer()]}, replay="harmless"
+    ),
     "training POST /sessions": Example(_session, conflict={"capacity": 5}),
     "training PATCH /sessions/{session_id}": Example(
         lambda _: {
@@ -207,6 +210,9 @@ EXAMPLES = {
         lambda _: {"nobody_completed": True},
         path={"session_id": lambda seeded: seeded.training.session()},
         replay="harmless",
+    ),
+    "training POST /sessions/{session_id}/report": Example(
+        lambda seeded: {"completions": [_completion(seeded)]}, replay="harmless"
     ),
     "training POST /sessions/{session_id}/enrolments": Example(_enrolment, replay="harmless"),
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": Example(

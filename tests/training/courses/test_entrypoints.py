@@ -67,12 +67,30 @@ def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
     last = post_course(client, first, kind="study_circle")
     listed = client.call("GET", "/courses?unit=1281&limit=500", unit="1281")[1]["items"]
     courses = {course["id"]: course for course in listed}
-    circle = client.call("PUT", f"/courses/{first}/required", {"required": [last]})
+    circle = client.call("PATCH", f"/courses/{first}", {"required": [last]})
     assert courses[last]["required"] == [first]
     assert first not in courses
     assert circle[0] == 422
     assert list(circle[1]["errors"]) == ["required"]
-    assert client.call("PUT", f"/courses/{first}/required", {"required": []}, unit="1281")[0] == 403
+    assert client.call("PATCH", f"/courses/{first}", {"required": []}, unit="1281")[0] == 403
+
+
+def test_refused_prerequisite_leaves_the_rest_of_the_course_unchanged(client: Client) -> None:
+    course_id = post_course(client)
+    path = f"/courses/{course_id}"
+    before = client.call("GET", path)
+
+    assert client.call("PATCH", path, {"title": "Ny", "required": [course_id]})[0] == 422
+    assert client.call("GET", path) == before
+
+
+def test_edit_of_prerequisites_keeps_newer_ones(client: Client) -> None:
+    seen, newer, added = (post_course(client) for _ in range(3))
+    path = f"/courses/{post_course(client, seen, newer)}"
+
+    _, changed = client.call("PATCH", path, {"required": [added], "earlier_required": [seen]})
+
+    assert set(changed["required"]) == {newer, added}
 
 
 @pytest.mark.parametrize(

@@ -158,6 +158,7 @@ def test_enrolling_is_limited_but_withdrawing_is_not(
     allow_once(monkeypatch)
     course_session = plan(session, tree, basic_course)
     enrol_self(session, tree, ANNA, course_session.id)
+    enrol_self(session, tree, ANNA, course_session.id)
     withdraw_self(session, ANNA, course_session.id)
 
     with pytest.raises(TooManyRequests):

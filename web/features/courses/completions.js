@@ -1,23 +1,23 @@
 /** A session's participants, and the form that records who completed it. */
 
+/** @import { Fields } from "../../ui/fields.js" */
 /** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { Session } from "./session_form.js" */
 import { get, getAll, lookUp, post } from "../../api/client.js";
+import { limits } from "../../api/limits/training.js";
 import { newId } from "../../api/requests.js";
 import { t } from "../../texts/app/index.js";
 import { dayOf, today } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
-import { Form, markFormDirty, markFormPristine } from "../../ui/form.js";
+import { Form } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { runMutation } from "../../ui/mutation.js";
 import { openPicker } from "../../ui/pickers.js";
-import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { cancelSession } from "./cancellation.js";
 import { COURSE_PURPOSES, withNames } from "./names.js";
-import { formatEnrolmentError } from "./offers.js";
 import { whenOf } from "./words.js";
 
 /**
@@ -28,7 +28,6 @@ import { whenOf } from "./words.js";
 
 /** The server logs this as the reason for reading the names. */
 const purpose = COURSE_PURPOSES.participants;
-const MAX_BATCH = 1000;
 
 /** @param {Participant} participant */
 export const participantName = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
@@ -66,27 +65,26 @@ export const voidCompletion = (completion_id) =>
 /** @param {Session} session */
 export const lastDayOf = ({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) : (starts_on ?? today()));
 
-/** @type {(session: Session, participants: {member_id: string | null}[]) => Promise<MutationResult>} */
-export async function recordCompletions(session, participants) {
+/**
+ * The server also enrols those who came without an enrolment.
+ * @param {Session} session
+ * @param {string[]} memberIds
+ * @param {(memberId: string) => string} idFor Returns the id of a member's completion.
+ * @returns {Promise<MutationResult>}
+ */
+export async function recordCompletions(session, memberIds, idFor = newId) {
   const lastDay = lastDayOf(session);
   const hasEnded = lastDay < today();
   const completed_on = hasEnded ? lastDay : today();
-  const items = participants.map(({ member_id }) => ({
-    id: newId(),
-    member_id: member_id ?? "",
-    session_id: session.id,
-    completed_on,
-  }));
-  const { results } = await post("/training/completions/batch", { body: { items } });
-  const saved = items.filter((_, index) => results[index]?.status !== "rejected");
-  const refused = items.length - saved.length;
+  const completions = memberIds.map((member_id) => ({ id: idFor(member_id), member_id, completed_on }));
+  const path = { session_id: session.id };
+  const { completion_ids } = await post("/training/sessions/{session_id}/report", { path, body: { completions } });
+  const refused = completions.length - completion_ids.length;
   const sentences = [
-    t("courses.completed", { count: saved.length }),
+    t("courses.completed", { count: completion_ids.length }),
     refused && t("courses.not_completed", { count: refused }),
   ];
-  const undo = async () => {
-    for (const { id } of saved) await voidCompletion(id);
-  };
+  const undo = () => post("/training/completions/void", { body: { completion_ids } });
   return { successMessage: sentences.filter(Boolean).join(" "), undo };
 }
 
@@ -97,12 +95,12 @@ const setNobodyCompleted = (session_id, nobody_completed) =>
 /**
  * The buttons for a session at which nobody is to be checked: nobody (else) completed it, or it was not held.
  * `session.completed` is the number of completions that are recorded already.
- * @type {(session: Session, close: () => Promise<unknown>) => unknown}
+ * @type {(session: Session, close: () => Promise<unknown>, form: Form) => unknown}
  */
-function renderOtherOutcomeButtons(session, close) {
+function renderOtherOutcomeButtons(session, close, form) {
   const reportNobody = async () => {
     await setNobodyCompleted(session.id, true);
-    markFormPristine();
+    form.discardEdits();
     await close();
     const successMessage = t(session.completed ? "courses.nobody_else_saved" : "courses.nobody_saved");
     return { successMessage, undo: () => setNobodyCompleted(session.id, false) };
@@ -116,47 +114,50 @@ function renderOtherOutcomeButtons(session, close) {
       ${session.completed ? "" : button(t("courses.not_held"), cancel)}`;
 }
 
-/** @type {(session: Session, participants: Participant[], close: () => Promise<unknown>) => Form} */
-function completionForm(session, participants, close) {
+/** @type {(fields: Fields, session: Session, participants: Participant[]) => unknown} */
+function renderCompletionFields(fields, session, participants) {
   const unrecorded = participants
     .filter((participant) => participant.member_id && !participant.completion_id)
-    .slice(0, MAX_BATCH);
-  const choices = unrecorded.map((participant) => ({
+    .slice(0, limits.SessionReport.completions.maxItems);
+  const listed = unrecorded.map((participant) => ({
     value: participant.member_id ?? "",
     label: participantName(participant),
     hint: participant.state === "waiting" ? t("courses.was_waiting") : "",
   }));
+  const others = fields.state("others", /** @type {{value: string, label: string}[]} */ ([]));
+  const choices = [...listed, ...others.value];
   // Everybody with a seat is checked at first. But if some are recorded already, the others were probably absent.
   const seated = session.completed ? [] : unrecorded.filter(({ state }) => state === "enrolled");
   const checked = seated.map((participant) => participant.member_id ?? "");
-  const addSomebodyElse = async () => {
+  async function addSomebodyElse() {
     const member = await pickParticipant(t("courses.somebody_else"));
     if (!member) return;
     if (!choices.some(({ value }) => value === member.id))
-      choices.push({ value: member.id, label: member.name, hint: "" });
-    checked.push(member.id);
-    markFormDirty();
-    rerender();
-  };
-  return new Form({
-    fields: (fields) => html`<p>${session.title}, ${whenOf(session)}</p>
-      ${fields.choices("members", t("courses.who_completed"), choices, { values: checked })}
-      <div class="buttons">${button(t("courses.somebody_else"), addSomebodyElse, { variant: "tertiary", icon: "plus" })}</div>`,
-    secondary: renderOtherOutcomeButtons(session, close),
-    formatError: formatEnrolmentError,
-    save: async (values) => {
+      others.set([...others.value, { value: member.id, label: member.name }]);
+    fields.set("members", [...fields.values.all("members"), member.id]);
+  }
+  return html`<p>${session.title}, ${whenOf(session)}</p>
+    ${fields.choices("members", t("courses.who_completed"), choices, { values: checked })}
+    <div class="buttons">${button(t("courses.somebody_else"), addSomebodyElse, { variant: "tertiary", icon: "plus" })}</div>`;
+}
+
+/** @type {(session: Session, participants: Participant[], close: () => Promise<unknown>) => Form} */
+function completionForm(session, participants, close) {
+  const form = new Form({
+    fields: (fields) => renderCompletionFields(fields, session, participants),
+    formatError: formatCompletionError,
+    async save(values) {
       const chosen = values.all("members");
       if (!chosen.length) throw new ValidationError({ members: t("courses.tick_somebody") });
-      // First enrol those who were added. The session's page lists enrolments, so
-      // a completion without one could not be seen or removed there.
-      const member_ids = chosen.filter((id) => !participants.some((participant) => participant.member_id === id));
-      const path = { session_id: session.id };
-      if (member_ids.length) await post("/training/sessions/{session_id}/enrolments", { path, body: { member_ids } });
-      const members = chosen.map((member_id) => ({ member_id }));
-      return recordCompletions(session, members);
+      return recordCompletions(session, chosen, (memberId) => values.idFor(memberId));
     },
   });
+  form.options.secondary = renderOtherOutcomeButtons(session, close, form);
+  return form;
 }
+
+/** @type {import("../../ui/errors.js").ErrorFormatter} */
+export const formatCompletionError = ({ errors }) => (errors.member_id ? t("courses.cannot_enrol") : undefined);
 
 /** @param {string} session_id */
 export function openCompletionsDialog(session_id) {

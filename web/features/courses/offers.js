@@ -10,10 +10,10 @@
  */
 
 /** @import { ApiError } from "../../api/requests.js" */
+/** @import { Values } from "../../ui/fields.js" */
 /** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { Upcoming } from "./words.js" */
 import { post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
@@ -66,18 +66,16 @@ export function renderOfferButtons(selection) {
  */
 export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: fetchSessions, onDone }) {
   const sessions = createStaticResource(fetchSessions);
-  // The ids are made once, so that a second attempt saves nothing twice.
-  const conversations = memberIds.map((member_id) => ({ id: newId(), member_id }));
   const message = new MessageFields(unit);
 
   /**
-   * @param {string} session_id
-   * @param {import("../../ui/fields.js").Values} values
+   * @param {Values} values
    * @returns {Promise<MutationResult>}
    */
-  async function makeOffer(session_id, values) {
+  async function makeOffer(values) {
+    const session_id = values.text("session_id");
     if (way === "enrol") return enrolMembers(session_id, memberIds);
-    if (way === "talked") return recordConversations(session_id, conversations);
+    if (way === "talked") return recordConversations(values, memberIds);
     await message.invite(values, { unit, kind: "course", about_id: session_id, member_ids: memberIds });
     return { successMessage: message.describeSending(values, t("courses.invited")) };
   }
@@ -89,7 +87,7 @@ export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: 
       ${way === "invite" ? message.render(fields) : nothing}
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     async save(values) {
-      const result = await makeOffer(values.text("session_id"), values);
+      const result = await makeOffer(values);
       onDone?.(way);
       return result;
     },
@@ -103,20 +101,17 @@ export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: 
 /**
  * Records each conversation as an offer that was made today. The server accepts or rejects each one separately.
  *
- * @param {string} session_id
- * @param {{id: string, member_id: string}[]} conversations
+ * @param {Values} values
+ * @param {string[]} memberIds
  */
-async function recordConversations(session_id, conversations) {
-  const items = conversations.map((conversation) => ({ ...conversation, session_id, offered_on: today() }));
+async function recordConversations(values, memberIds) {
+  const offer = { session_id: values.text("session_id"), offered_on: today() };
+  const items = memberIds.map((member_id) => ({ id: values.idFor(member_id), member_id, ...offer }));
   const { results } = await post("/training/offers/batch", { body: { items } });
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
   // If all were rejected, the likely cause is what they share: the session is over or cancelled.
   if (!saved.length) throw new ValidationError({ session_id: t("invite.over") });
-  async function undo() {
-    for (const { id } of saved) {
-      await post("/training/offers/{offer_id}/withdraw", { path: { offer_id: id }, body: {} });
-    }
-  }
+  const undo = () => post("/training/offers/withdraw", { body: { offer_ids: saved.map(({ id }) => id) } });
   return { successMessage: t("courses.talked", { count: saved.length }), undo };
 }
 

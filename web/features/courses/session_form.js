@@ -10,17 +10,16 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
 import { get, getAll, patch, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/training.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts, dayOf, instantOf, timeOf } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
-import { diffValues, Form } from "../../ui/form.js";
+import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, emptyState } from "../../ui/layout.js";
-import { navigateWithToast } from "../../ui/mutation.js";
-import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
 
 /** @typedef {Training["SessionResponse"] & {id: string}} Session */
@@ -73,7 +72,7 @@ function renderTimeFields(fields, { starts_on, starts_at, ends_at }) {
  * @param {Partial<Session>} session
  */
 const renderVenueFields = (fields, municipalities, { address, municipality }) => html`<div class="columns">
-    ${fields.input("address", t("courses.address"), { value: address, isOptional: true, maxLength: 200 })}
+    ${fields.input("address", t("courses.address"), { value: address, isOptional: true })}
     ${fields.select("municipality", t("courses.municipality"), municipalities, { value: municipality, isOptional: true })}</div>`;
 
 /**
@@ -86,15 +85,8 @@ const renderVenueFields = (fields, municipalities, { address, municipality }) =>
  */
 function renderAttendanceFields(fields, mode, municipalities, session) {
   const { link, capacity, open = true } = session;
-  const linkOptions = { type: "url", value: link, maxLength: 500, errorMessage: t("courses.link_invalid") };
-  const capacityOptions = {
-    type: "number",
-    value: capacity,
-    min: 1,
-    max: 10_000,
-    isOptional: true,
-    hint: t("courses.seats_hint"),
-  };
+  const linkOptions = { type: "url", value: link, errorMessage: t("courses.link_invalid") };
+  const capacityOptions = { type: "number", value: capacity, isOptional: true, hint: t("courses.seats_hint") };
   return html`${mode === "remote" ? nothing : renderVenueFields(fields, municipalities, session)}
     ${mode === "physical" ? nothing : fields.input("link", t("courses.link"), linkOptions)}
     ${fields.input("capacity", t("courses.seats"), capacityOptions)}
@@ -108,10 +100,8 @@ function renderAttendanceFields(fields, mode, municipalities, session) {
  */
 function readEditable(values) {
   const firstDay = values.text("day");
-  const lastDay = values.optional("ends_at") ?? firstDay;
   const starts_at = instantOf(firstDay, values.text("from"));
-  const ends_at = instantOf(lastDay, values.text("until"));
-  if (ends_at <= starts_at) throw new ValidationError({ until: t("courses.ends_early") });
+  const ends_at = instantOf(values.optional("ends_at") ?? firstDay, values.text("until"));
   return {
     starts_at,
     ends_at,
@@ -123,19 +113,23 @@ function readEditable(values) {
   };
 }
 
-/**
- * Returns a saved session's values in the same format as `readEditable`, so that the two can be compared.
- *
- * @param {Session} session
- */
-const savedValuesOf = (session) => ({
-  starts_at: session.starts_at ? new Date(session.starts_at).toISOString() : "",
-  ends_at: session.ends_at ? new Date(session.ends_at).toISOString() : "",
-  address: session.address ?? null,
-  municipality: session.municipality ?? null,
-  link: session.link ?? null,
-  capacity: session.capacity ?? null,
-  open: session.open ?? true,
+/** @param {Values} values */
+function checkEnd(values) {
+  const { starts_at, ends_at } = readEditable(values);
+  if (ends_at <= starts_at) throw new ValidationError({ until: t("courses.ends_early") });
+}
+
+/** @type {(session_id: string, body: Training["SessionChange"]) => Promise<unknown>} */
+const patchSession = (session_id, body) => patch("/training/sessions/{session_id}", { path: { session_id }, body });
+
+/** @param {Values} values */
+const modeOf = (values) => MODES.find((mode) => mode === values.text("mode")) ?? "physical";
+
+/** @param {Values} values */
+const readNewSession = (values) => ({
+  course_id: values.text("course_id"),
+  mode: modeOf(values),
+  ...readEditable(values),
 });
 
 /** @param {string} unitCode */
@@ -161,15 +155,6 @@ async function fetchChoices(unitCode) {
  */
 export function planSession(unit, { kind = "member_education", day, staysOnPage = false } = {}) {
   const choices = createStaticResource(() => fetchChoices(unit.code));
-  const id = newId();
-  /** @type {Mode} */
-  let mode = "physical";
-
-  /** @param {string} value */
-  function chooseMode(value) {
-    mode = MODES.find((knownMode) => knownMode === value) ?? mode;
-    rerender();
-  }
 
   /** @param {Fields} fields */
   function renderFields(fields) {
@@ -182,17 +167,29 @@ export function planSession(unit, { kind = "member_education", day, staysOnPage 
     const suggested = { municipality: unit.code };
     if (day) suggested.starts_on = day;
     return html`${fields.select("course_id", t("invite.which.course"), courseChoices, { value: preselected?.id })}
-        ${renderTimeFields(fields, suggested)}${fields.select("mode", t("courses.mode"), modeChoices, { onChange: chooseMode })}
-        ${renderAttendanceFields(fields, mode, municipalities, suggested)}`;
+        ${renderTimeFields(fields, suggested)}${fields.select("mode", t("courses.mode"), modeChoices)}
+        ${renderAttendanceFields(fields, modeOf(fields.values), municipalities, suggested)}`;
   }
 
   const form = new Form({
     submitLabel: t("courses.plan"),
+    limits: limits.SessionRequest,
     fields: renderFields,
     async save(values) {
-      const body = { id, unit: unit.code, course_id: values.text("course_id"), mode, ...readEditable(values) };
-      await post("/training/sessions", { body });
-      if (!staysOnPage) await navigateWithToast(buildUrl(`/courses/sessions/${id}`), t("courses.planned"));
+      checkEnd(values);
+      const { id } = values;
+      await post("/training/sessions", { body: { id, unit: unit.code, ...readNewSession(values) } });
+      return {
+        successMessage: t("courses.planned"),
+        goTo: staysOnPage ? undefined : buildUrl(`/courses/sessions/${id}`),
+      };
+    },
+    async change(values, first) {
+      checkEnd(values);
+      const { course_id, mode, ...changes } = values.diff(readNewSession).changes;
+      if (course_id || mode) return withFinalNotice(first);
+      await patchSession(values.id, changes);
+      return first;
     },
   });
   const noCourse = emptyState(t("courses.no_course"), button(t("tab.catalogue"), buildUrl("/courses/catalogue")));
@@ -205,17 +202,19 @@ export function planSession(unit, { kind = "member_education", day, staysOnPage 
 export function changeSession(session) {
   const municipalities = createStaticResource(fetchMunicipalities);
   const form = new Form({
+    limits: limits.SessionChange,
     fields(fields) {
       const timeFields = renderTimeFields(fields, session);
       const attendanceFields = renderAttendanceFields(fields, session.mode, municipalities.value ?? [], session);
       return html`${timeFields}${attendanceFields}
       <p class="soft">${t("courses.change_about")}</p>`;
     },
-    async save(values) {
-      const { changes } = diffValues(savedValuesOf(session), readEditable(values));
-      const hasTooFewSeats = changes.capacity && changes.capacity < session.enrolled;
-      if (hasTooFewSeats) throw new ValidationError({ capacity: t("courses.too_few_seats") });
-      await patch("/training/sessions/{session_id}", { path: { session_id: session.id }, body: changes });
+    async change(values) {
+      checkEnd(values);
+      const { changes } = values.diff(readEditable);
+      // A session without hours gets those that the form suggests.
+      const { starts_at, ends_at } = readEditable(values);
+      await patchSession(session.id, session.starts_at ? changes : { ...changes, starts_at, ends_at });
       return { successMessage: t("courses.changed") };
     },
   });

@@ -11,16 +11,17 @@
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
-import { getAll, patch, post, put } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { getAll, patch, post } from "../../api/client.js";
+import { limits } from "../../api/limits/training.js";
 import { compareTexts } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
 import { openDialog } from "../../ui/dialog.js";
-import { diffValues, openFormDialog } from "../../ui/form.js";
+import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState, page } from "../../ui/layout.js";
 import { createResource, renderResource } from "../../ui/resource.js";
+import { withFinalNotice } from "../../ui/submission.js";
 import { Table } from "../../ui/table.js";
 import { unitName } from "../../ui/unit_name.js";
 import { OWED_KINDS } from "./kinds.js";
@@ -113,13 +114,12 @@ function renderPrerequisitesField(fields, course, allCourses) {
  * @param {Course[]} allCourses
  */
 function renderDetailFields(fields, course, allCourses) {
-  const descriptionOptions = { value: course.description, isOptional: true, maxLength: 20_000 };
+  const descriptionOptions = { value: course.description, isOptional: true };
   const partnersOptions = { value: course.partner_names?.join(", "), isOptional: true };
   const linkOptions = {
     type: "url",
     value: course.link,
     isOptional: true,
-    maxLength: 500,
     errorMessage: t("courses.link_invalid"),
   };
   return html`
@@ -131,7 +131,7 @@ function renderDetailFields(fields, course, allCourses) {
 }
 
 /**
- * Returns the values that a PATCH can change. The kind is fixed, and the prerequisites have a route of their own.
+ * Returns all values except the kind, which cannot be changed.
  *
  * @param {Values} values
  */
@@ -143,6 +143,7 @@ function readEditable(values) {
     partner_names: [...new Set(partnerNames)].filter(Boolean),
     always_open: values.isChecked("always_open"),
     link: values.optional("link"),
+    required: values.all("required"),
   };
 }
 
@@ -151,31 +152,39 @@ function readEditable(values) {
  * @param {Course[]} allCourses
  */
 function openCreateDialog(unit, allCourses) {
-  const id = newId();
   const kindChoices = KINDS.map((value) => ({ value, label: courseKindName(value) }));
   const kindOptions = { value: SUGGESTED_KIND, hint: t("courses.kind_hint") };
   return openFormDialog({
     title: t("courses.new_course"),
-    fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}
+    limits: limits.CourseRequest,
+    fields: (fields) => html`${fields.input("title", t("calls.name"))}
       ${fields.select("kind", t("courses.kind"), kindChoices, kindOptions)}${renderDetailFields(fields, {}, allCourses)}`,
     async save(values) {
       const kind = KINDS.find((knownKind) => knownKind === values.text("kind")) ?? KINDS[0];
-      const body = { id, unit: unit.code, kind, required: values.all("required"), ...readEditable(values) };
-      await post("/training/courses", { body });
-      return { successMessage: t("courses.created") };
+      await post("/training/courses", { body: { id: values.id, unit: unit.code, kind, ...readEditable(values) } });
+      return { successMessage: t("courses.created"), stored: kind };
+    },
+    async change(values, first) {
+      if (values.text("kind") !== first?.stored) return withFinalNotice(first);
+      await changeCourse(values.id, values);
+      return first;
     },
   });
 }
 
 /**
- * @param {Course} course
- * @param {Training["CourseChange"]} changes
- * @param {string[]} prerequisiteIds
+ * With `earlier_required`, the server keeps the prerequisites that somebody else has ticked meanwhile.
+ *
+ * @param {string} course_id
+ * @param {Values} values
  */
-async function saveCourse(course, changes, prerequisiteIds) {
-  const path = { course_id: course.id ?? "" };
-  await put("/training/courses/{course_id}/required", { path, body: { required: prerequisiteIds } });
-  await patch("/training/courses/{course_id}", { path, body: changes });
+async function changeCourse(course_id, values) {
+  /** @param {Training["CourseChange"]} body */
+  const patchCourse = (body) => patch("/training/courses/{course_id}", { path: { course_id }, body });
+  const { changes, earlier, replaced } = values.diff(readEditable);
+  await patchCourse({ ...changes, earlier_required: replaced.required });
+  const undo = () => patchCourse({ ...earlier, earlier_required: values.all("required") });
+  return { successMessage: t("courses.changed"), undo };
 }
 
 /**
@@ -183,19 +192,11 @@ async function saveCourse(course, changes, prerequisiteIds) {
  * @param {Course[]} allCourses
  */
 function openEditDialog(course, allCourses) {
-  const { title, description = null, partner_names = [], always_open = false, link = null } = course;
-  const savedValues = { title, description, partner_names, always_open, link };
-  const savedPrerequisiteIds = course.required ?? [];
   return openFormDialog({
-    title,
-    fields(fields) {
-      const titleField = fields.input("title", t("calls.name"), { value: title, maxLength: 200 });
-      return html`${titleField}${renderDetailFields(fields, course, allCourses)}`;
-    },
-    async save(values) {
-      const { changes, earlier } = diffValues(savedValues, readEditable(values));
-      await saveCourse(course, changes, values.all("required"));
-      return { successMessage: t("courses.changed"), undo: () => saveCourse(course, earlier, savedPrerequisiteIds) };
-    },
+    title: course.title,
+    limits: limits.CourseChange,
+    fields: (fields) => html`${fields.input("title", t("calls.name"), { value: course.title })}
+      ${renderDetailFields(fields, course, allCourses)}`,
+    change: (values) => changeCourse(course.id ?? "", values),
   });
 }

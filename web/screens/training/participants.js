@@ -17,6 +17,7 @@
 import { post } from "../../api/client.js";
 import {
   fetchSessionParticipants,
+  formatCompletionError,
   lastDayOf,
   openCompletionsDialog,
   participantName,
@@ -112,7 +113,7 @@ function renderRowButtons(session, participant) {
   if (!member_id) return nothing;
   const name = participantName(participant);
   const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
-  const recordCompletion = () => recordCompletions(session, [participant]);
+  const recordCompletion = () => recordCompletions(session, [member_id]);
 
   if (completion_id) {
     const removeCompletion = async () => {
@@ -123,7 +124,11 @@ function renderRowButtons(session, participant) {
   }
 
   const isInOwnUnits = participant.name !== undefined;
-  const completeButton = button(t("courses.complete"), () => runMutation(recordCompletion), options);
+  const completeButton = button(
+    t("courses.complete"),
+    () => runMutation(recordCompletion, formatCompletionError),
+    options,
+  );
   const withdrawButton = button(t("courses.withdraw"), () => askToWithdraw(session, participant), options);
   return html`
     ${hasSessionBegun(session) ? completeButton : nothing}

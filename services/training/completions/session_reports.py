@@ -1,0 +1,54 @@
+"""Records an officer's report of who completed the course in a session."""
+
+from collections.abc import Sequence
+
+from sqlalchemy.orm import Session
+
+from infra.validation.schema import from_attributes
+from services.training.completions.schemas import SessionCompletionRequest, SessionReport
+from services.training.completions.use_cases import complete_courses
+from services.training.courses.models import CourseSession
+from services.training.enrolments.use_cases import enrol_members
+from services.training.obligations.member_state import member_states
+from services.training.obligations.queries import UnitAccessCheck
+from services.training.obligations.records import Completion
+
+
+def report_session(
+    session: Session,
+    can_access: UnitAccessCheck,
+    course_session: CourseSession,
+    report: SessionReport,
+) -> list[Completion]:
+    """Record the completions that are allowed, and return them. Raises if none is."""
+    requests = [
+        from_attributes(SessionCompletionRequest, completion, session_id=course_session.id)
+        for completion in report.completions
+    ]
+    outcomes = complete_courses(session, can_access, requests)
+    recorded = [outcome.value for outcome in outcomes if outcome.value]
+    if not recorded:
+        outcomes[0].result()  # Raises the reason for the first refusal.
+    new = [outcome.value for outcome in outcomes if outcome.value and outcome.created]
+    if new:
+        _enrol_own_members(session, can_access, course_session, new)
+    return recorded
+
+
+def _enrol_own_members(
+    session: Session,
+    can_access: UnitAccessCheck,
+    course_session: CourseSession,
+    completions: Sequence[Completion],
+) -> None:
+    """Enrol those who came without an enrolment, since a session lists only enrolled members.
+
+    `complete_courses` has locked the members and the course session.
+    """
+    states = member_states(session, [completion.member_id for completion in completions])
+    own_ids = []
+    for completion in completions:
+        unit = states[completion.member_id].unit
+        if unit is not None and can_access(unit):
+            own_ids.append(completion.member_id)
+    enrol_members(session, course_session, own_ids, states)

@@ -78,5 +78,5 @@ def annual_plans(plan: Plan) -> Iterator[StoryEvent]:
         steps.append(Request("campaign", f"{path}/publish", {}))
         entry_id = plan.id("entry", "theme_meeting", year, SEASONS["theme_meeting"][0][0])
         adaptation = f"{path}/entries/{entry_id}/adaptations/{plan.demo.code}"
-        steps.append(Request("campaign", adaptation, {"title": "Öppet möte på torget"}, "PUT"))
+        steps.append(Request("campaign", adaptation, {"title": "Öppet möte på torget"}, "PATCH"))
         yield StoryEvent(date(year - 1, 1, 1), steps)

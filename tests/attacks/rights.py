@@ -104,6 +104,7 @@ HIDES_MEMBERS = {
     "training POST /offers": "training_not_owed",
     "training POST /offers/batch": "training_not_owed",
     "training POST /sessions/{session_id}/completions": "unknown_member",
+    "training POST /sessions/{session_id}/report": "unknown_member",
     "training POST /sessions/{session_id}/enrolments": "unknown_member",
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": "not_found",
 }

@@ -15,7 +15,8 @@ from infra.localisation import clock
 from infra.validation.schema import EmptyRequest
 from services.campaign import member_merges
 from services.campaign.activities import schemas
-from services.campaign.activities.series import SeriesRequest
+from services.campaign.activities.series import SeriesRequest, SeriesRestoreRequest
+from services.campaign.activities.series_changes import SeriesReversal
 from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.annual_plans.conferences import ConferenceRequest
 from services.campaign.areas.imports import AreaImportRequest, AreaImportVoidRequest
@@ -65,7 +66,7 @@ def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
         ("cancel_activity", CANCEL),
         ("restore_activity", schemas.ActivityRestoreRequest()),
         ("record_attendance", schemas.AttendanceRequest(member_ids=[ANNA])),
-        ("void_attendance", EmptyRequest()),
+        ("void_attendance", schemas.AttendanceVoidRequest()),
         ("sign_up", SignupRequest(member_id=ANNA)),
         ("attend_conference", ConferenceRequest(units=["1280"])),
     ],
@@ -97,7 +98,13 @@ def test_cancel_signup_locks_merges_before_the_activity(
 
 
 @pytest.mark.parametrize(
-    ("operation", "body"), [("change_series", CHANGE), ("cancel_series", CANCEL)]
+    ("operation", "body"),
+    [
+        ("change_series", CHANGE),
+        ("cancel_series", CANCEL),
+        ("revert_series", SeriesReversal(dates=[])),
+        ("restore_series", SeriesRestoreRequest(activity_ids=[])),
+    ],
 )
 def test_series_route_locks_no_date_ahead_of_the_others(
     service: CampaignService, locks: list[str], operation: str, body: object

@@ -51,6 +51,7 @@ EXCEPTIONS: dict[Guards, str] = {
         # Everyday work.
         "answer_host_offer set_template_hosting "
         "choose_campaign_areas end_canvass import_areas void_area_import "
+        "report_session restore_series revert_series void_completions withdraw_offers "
         "adapt_annual_plan_entry add_annual_plan_entry add_statement add_task add_template "
         "add_template_version add_topics answer_proposals approve_application assign_area "
         "attend_conference begin_area_round cancel_activity cancel_import cancel_series "
@@ -70,12 +71,12 @@ EXCEPTIONS: dict[Guards, str] = {
         "reopen_area reopen_support_agreement replace_election_districts replace_election_results "
         "resend_message restore_activity review_template revoke_calendar_token "
         "revoke_canvass_link revoke_session reword_statement send_invitation set_activity_picture "
-        "set_campaign_goal set_fee set_required_courses share_template "
+        "set_campaign_goal set_fee share_template "
         "set_nobody_completed skip_step "
         "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
         "upload_import_part void_attendance void_completion void_conversation void_dismissal "
         "void_fulfilment void_member_call void_prospect_ask void_support_agreement "
-        "withdraw_enrolment withdraw_member_offers withdraw_offer withdraw_task "
+        "withdraw_enrolment withdraw_member_offers withdraw_task "
     ),
     UNGUARDED: (
         # These change nothing.

@@ -63,6 +63,12 @@ export class Form {
     return this.#state.snapshot();
   }
 
+  /** Lets the form close without a question, when another of its buttons has settled the matter. */
+  discardEdits() {
+    this.#state.discardEdits();
+    rerender();
+  }
+
   /**
    * @param {() => Promise<unknown>} [close] Closes the dialog that holds the form.
    */

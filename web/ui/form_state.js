@@ -115,6 +115,10 @@ export class FormState {
     for (const [name, edit] of this.#edits) edit.original = this.#shown.has(name) ? saved.get(name) : this.get(name);
   }
 
+  discardEdits() {
+    this.#edits.clear();
+  }
+
   /** Lets the fields show their defaults again, except those that were edited while the form was being saved. */
   forgetSavedEdits() {
     for (const [name, { original }] of this.#edits) if (isSame(this.get(name), original)) this.#edits.delete(name);

@@ -78,6 +78,8 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     the guest count.
     """
     _check_request(activity, request)
+    if request.version is not None and not is_recorded(session, activity, request):
+        activity.check_attendance_seen(request.version)
     if request.signatures is not None:
         activity.signatures = request.signatures
     is_first_report = activity.hold(request.held_on)
@@ -103,6 +105,20 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     # prospect who has joined since the activity is published at once.
     joined_ids = _member_ids_of_joined(session, new_prospect_ids)
     publish_attendees(session, ActivityAttended, activity, joined_ids)
+
+
+def is_recorded(session: Session, activity: Activity, request: AttendanceRequest) -> bool:
+    """Return whether the request would change nothing, as when it is repeated."""
+    attendees = get_attendees(session, activity)
+    recorded_ids = {*attendees.member_ids, *attendees.prospect_ids}
+    present_ids = {*_resolve_present_members(session, request.member_ids), *request.prospect_ids}
+    return (
+        activity.status == "held"
+        and present_ids <= recorded_ids
+        and recorded_ids.isdisjoint(request.absent)
+        and request.guests in (None, activity.guests)
+        and request.signatures in (None, activity.signatures)
+    )
 
 
 def _check_request(activity: Activity, request: AttendanceRequest) -> None:

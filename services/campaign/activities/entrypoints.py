@@ -31,7 +31,7 @@ from infra.service import Service, http, internal_rpc
 from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import Paging
-from infra.validation.schema import UNSET, EmptyRequest, from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.campaign.activities import (
     attendance,
     kinds,
@@ -273,9 +273,10 @@ class ActivityEntrypoints(Service):
         change_log_retention="short",
     )
     def void_attendance(
-        self, session: Session, activity: OrganisedActivity, body: EmptyRequest
+        self, session: Session, activity: OrganisedActivity, body: schemas.AttendanceVoidRequest
     ) -> Activity:
         """Delete an activity's attendance and evaluation. It no longer counts as held."""
+        activity.check_attendance_seen(body.version)
         attendance.void_attendance(session, activity)
         return activity
 
@@ -290,7 +291,7 @@ class ActivityEntrypoints(Service):
     def evaluate_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityEvaluationRequest
     ) -> Activity:
-        """Store or replace the unit's evaluation of an activity that was held."""
+        """Store or change the unit's evaluation of an activity that was held."""
         activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
@@ -348,16 +349,38 @@ class ActivityEntrypoints(Service):
         tree: Tree,
         activity: Annotated[OrganisedActivity, UNLOCKED],
         body: ActivityChange,
-    ) -> Activity:
-        """Change a planned activity and the later activities in its series.
+    ) -> Page[Activity]:
+        """Change a planned activity and the later activities in its series, and list them.
 
         A later activity that was edited individually keeps the edited values. For example, an
         activity that was moved is not moved again, but does get a new title. If a monthly series
         moves to another week of the month, the later activities move to that week too.
         """
-        series_changes.change_series(session, tree, activity, body)
+        dates = series_changes.change_series(session, tree, activity, body)
         if body.entry_id is not UNSET:
             check_entry(session, tree, body.entry_id, activity.unit)
+        return Page(dates, None)
+
+    @http(
+        "POST",
+        "/activities/<uuid:activity_id>/series/revert",
+        "campaign:activities",
+        response=ActivityResponse,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def revert_series(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[OrganisedActivity, UNLOCKED],
+        body: series_changes.SeriesReversal,
+    ) -> Activity:
+        """Undo a change of a series, by giving each of the named activities its earlier values."""
+        series_changes.revert_series(session, tree, activity, body)
+        for reversal in body.dates:
+            if reversal.entry_id is not UNSET:
+                check_entry(session, tree, reversal.entry_id, activity.unit)
         return activity
 
     @http(
@@ -376,6 +399,24 @@ class ActivityEntrypoints(Service):
     ) -> Activity:
         """Cancel an activity and the later activities in its series."""
         series.cancel_series(session, activity, body.reason)
+        return activity
+
+    @http(
+        "POST",
+        "/activities/<uuid:activity_id>/series/restore",
+        "campaign:activities",
+        response=ActivityResponse,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def restore_series(
+        self,
+        session: Session,
+        activity: Annotated[OrganisedActivity, UNLOCKED],
+        body: series.SeriesRestoreRequest,
+    ) -> Activity:
+        """Undo the cancellation of several activities in a series. Their sign-ups are kept."""
+        series.restore_series(session, activity, body.activity_ids)
         return activity
 
     @http(

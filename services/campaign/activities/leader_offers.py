@@ -16,6 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.contracts.leaders import Offer
 from infra.core.errors import Forbidden, recheck_after_pending_events
 from infra.database import Base, upsert_all
+from infra.domain.list_edits import merge_list_edit
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
 from services.campaign.activities.boards import holds_public_office
@@ -38,18 +39,25 @@ class LeaderOffer(Base):
     topics: Mapped[list[str]] = mapped_column(JSON)
 
 
+Topics = Annotated[
+    list[Annotated[str, Text(1, MAX_TOPIC_LENGTH)]], Length(max=MAX_TOPICS), check_distinct
+]
+
+
 @dataclass(frozen=True, kw_only=True)
 class OwnOfferRequest:
     """A member's offer to lead activities. An offer without `topics` applies to every topic."""
 
     is_offered: bool
-    topics: Annotated[
-        list[Annotated[str, Text(1, MAX_TOPIC_LENGTH)]], Length(max=MAX_TOPICS), check_distinct
-    ]
+    topics: Topics
+    earlier_topics: Topics | None = None
+    """The `topics` that you read. With it, only your additions and removals are applied."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class OwnOffer(OwnOfferRequest):
+class OwnOffer:
+    is_offered: bool
+    topics: Topics
     can_offer: bool
 
 
@@ -71,11 +79,12 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
         raise recheck_after_pending_events(
             Forbidden("You hold no public office here. Ask your chair to register it.")
         )
-    check_topics(session, request.topics, stored.topics)
+    topics = merge_list_edit(stored.topics, request.earlier_topics, request.topics)
+    check_topics(session, topics, stored.topics)
     upsert_all(
         session,
         LeaderOffer,
-        [{"member_id": member_id, "topics": request.topics}],
+        [{"member_id": member_id, "topics": topics}],
         overwrite=["topics"],
     )
 

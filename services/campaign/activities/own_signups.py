@@ -56,16 +56,16 @@ def sign_up(
     may_attend_closed = _may_attend_closed(session, member, own_units, first)
     if not first.open and not may_attend_closed:
         raise NotFound(NO_ACTIVITY)
-    # This raises TooManyRequests if the member has reached the daily limit on sign-ups.
-    count_own_action(session, "sign_up", member.id)
+    dates = [first, *(activity for activity in later if activity.open or may_attend_closed)]
+    if not all(_find_signup(session, activity, member.id) for activity in dates):
+        count_own_action(session, "sign_up", member.id)  # Raises if over the daily limit.
     with grouped_announcements(session):  # One mail for the series, and not for each date.
         signup = _sign_up_once(session, first, member.id, request.remote)
-        for activity in later:
-            if activity.open or may_attend_closed:
-                # Only a hybrid activity lets the member choose whether to take part remotely.
-                are_both_hybrid = first.mode == "hybrid" and activity.mode == "hybrid"
-                remote = signup.remote if are_both_hybrid else None
-                _sign_up_once(session, activity, member.id, remote)
+        for activity in dates[1:]:
+            # Only a hybrid activity lets the member choose whether to take part remotely.
+            are_both_hybrid = first.mode == "hybrid" and activity.mode == "hybrid"
+            remote = signup.remote if are_both_hybrid else None
+            _sign_up_once(session, activity, member.id, remote)
     return signup
 
 

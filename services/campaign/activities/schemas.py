@@ -297,6 +297,8 @@ class ActivityChange:
     """The member to ask to lead: one from the unit, or a public office holder who offers to."""
     partners: Partners = UNSET
     """The partner organisations that take part, chosen from the list in the party's programme."""
+    earlier_partners: Partners | None = None
+    """The `partners` that you read. With it, only your additions and removals are applied."""
     other_partners: OtherPartners = UNSET
     """The names of participating organisations that are not in the party's list of partners."""
     areas: Areas = UNSET
@@ -327,13 +329,23 @@ class AttendanceRequest:
     """The number of signatures collected, if the activity is a petition."""
     held_on: Annotated[date | None, IsoDate(FIRST_DAY)] = None
     """The day on which a multi-day activity counts as held. Defaults to its first day."""
+    version: Annotated[int | None, StrictInt(1)] = None
+    """The `version` that you read. With it, a newer report causes `stale_revision`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AttendanceVoidRequest:
+    version: Annotated[int | None, StrictInt(1)] = None
+    """The `version` that you read. With it, a newer report causes `stale_revision`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityEvaluationRequest:
-    grade: Annotated[int | None, StrictInt(1, 5)]
-    worked: Annotated[str | None, ImpersonalText(max_length=1000)] = None
-    improve: Annotated[str | None, ImpersonalText(max_length=1000)] = None
+    """The parts of an evaluation to change. Null clears a part, and an omitted part is kept."""
+
+    grade: Annotated[int | None, StrictInt(1, 5)] = UNSET
+    worked: Annotated[str | None, ImpersonalText(max_length=1000)] = UNSET
+    improve: Annotated[str | None, ImpersonalText(max_length=1000)] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

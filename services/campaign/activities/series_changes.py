@@ -9,18 +9,22 @@ to the school. Changing the place and the title from 3 March on gives all four t
 """
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any
+from typing import Annotated, Any
+from uuid import UUID
 
+from marshmallow.validate import Length
 from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.programme.tree import Tree
+from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
-from services.campaign.activities.queries import lock_later_dates
+from services.campaign.activities.queries import lock_later_dates, lock_named_dates
 from services.campaign.activities.schemas import LAST_INSTANT, ActivityChange
-from services.campaign.activities.series_dates import Hours, nth_day
+from services.campaign.activities.series_dates import MAX_DATES, Hours, nth_day
 from services.campaign.activities.use_cases import apply_change
 
 FieldGroup = tuple[str, ...]
@@ -32,8 +36,25 @@ Every other field, such as `title`, is a group by itself.
 """
 
 
-def change_series(session: Session, tree: Tree, edited: Activity, request: ActivityChange) -> None:
-    """Apply the request to `edited`, and copy what it changed to the later planned dates."""
+@dataclass(frozen=True, kw_only=True)
+class DateReversal(ActivityChange):
+    """The values that one date had before its series was changed."""
+
+    activity_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeriesReversal:
+    dates: Annotated[list[DateReversal], Length(max=MAX_DATES)]
+
+
+def change_series(
+    session: Session, tree: Tree, edited: Activity, request: ActivityChange
+) -> list[Activity]:
+    """Apply the request to `edited`, and copy what it changed to the later planned dates.
+
+    Returns `edited` and those dates.
+    """
     later_dates = lock_later_dates(session, edited)
     with grouped_announcements(session):  # Participants get one mail about all the dates.
         changed_fields = apply_change(session, tree, edited, request)
@@ -49,6 +70,18 @@ def change_series(session: Session, tree: Tree, edited: Activity, request: Activ
     if not has_new_day:
         copied_fields.discard("held_on")  # New hours alone leave every date on its day.
     edited.own_fields = sorted(set(edited.own_fields) - copied_fields)
+    return [edited, *later_dates]
+
+
+def revert_series(
+    session: Session, tree: Tree, activity: Activity, request: SeriesReversal
+) -> None:
+    """Give dates of the activity's series their earlier values, which do not become own fields."""
+    ids = [reversal.activity_id for reversal in request.dates]
+    dates = lock_named_dates(session, activity, ids, "dates")
+    with grouped_announcements(session):
+        for series_date, reversal in zip(dates, request.dates, strict=True):
+            apply_change(session, tree, series_date, from_attributes(ActivityChange, reversal))
 
 
 def _groups_of(names: Iterable[str]) -> set[FieldGroup]:

@@ -1,15 +1,15 @@
 """Lets a unit override the entries of an annual plan, and shows the plan with the overrides.
 
 A unit's overrides of one entry are its *adaptation*, in which None means "as in the entry". Only
-the nearest adaptation applies. For example, if Skåne changes an entry's title and Malmö its dates,
-Lund sees Skåne's title, but Malmö sees the original title with its own dates.
+the nearest adaptation applies. For example, if Skåne changes an entry's title and then Malmö its
+dates, Malmö's adaptation starts as a copy of Skåne's. Skåne's next change reaches Lund, not Malmö.
 """
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
@@ -18,7 +18,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.localisation import clock
 from infra.programme.tree import Tree
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.annual_plans.adoption import count_activities
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
 from services.campaign.annual_plans.queries import entries_of_annual_plan, get_entry
@@ -34,6 +34,15 @@ Each list starts with the unit's own overrides, followed by its parent's, and so
 item is applied.
 """
 
+NO_OVERRIDES: dict[str, Any] = {
+    "title": None,
+    "material": None,
+    "links": None,
+    "from_on": None,
+    "to_on": None,
+    "dropped": False,
+}
+
 
 def adapt_entry(
     session: Session,
@@ -43,7 +52,7 @@ def adapt_entry(
     unit: str,
     request: AdaptationRequest,
 ) -> AnnualPlanAdaptation:
-    """Create or replace a unit's own version of an entry in an annual plan."""
+    """Create or change a unit's own version of an entry in an annual plan."""
     entry = get_entry(session, plan.id, entry_id, lock=True)
     if plan.published_at is None:
         raise Conflict(
@@ -54,9 +63,10 @@ def adapt_entry(
     tree.check_active_on(unit, clock.today())
     if not entry.applies_to(tree, unit):
         raise invalid("unit", "The entry does not apply to the unit.")
-    plan.check_days(request.from_on or entry.from_on, request.to_on or entry.to_on)
-    links = None if request.links is None else [asdict(link) for link in request.links]
-    content = {**vars(request), "links": links}
+    content = _current_overrides(session, tree, entry, unit) | dict(provided_fields(request))
+    if request.links:
+        content["links"] = [asdict(link) for link in request.links]
+    plan.check_days(content["from_on"] or entry.from_on, content["to_on"] or entry.to_on)
     adaptation = session.get(AnnualPlanAdaptation, (entry_id, unit))
     if adaptation is None:
         adaptation = AnnualPlanAdaptation(entry_id=entry_id, unit=unit, **content, version=1)
@@ -68,6 +78,16 @@ def adapt_entry(
         adaptation.version += 1
         adaptation.changed_at = clock.now()
     return adaptation
+
+
+def _current_overrides(
+    session: Session, tree: Tree, entry: AnnualPlanEntry, unit: str
+) -> dict[str, Any]:
+    """Return the content of the adaptation that applies to the unit, which may be an ancestor's."""
+    adaptations = adaptations_for_unit(session, tree, [entry], unit)[entry.id]
+    if not adaptations:
+        return NO_OVERRIDES
+    return {name: getattr(adaptations[0], name) for name in NO_OVERRIDES}
 
 
 def adaptations_for_unit(

@@ -204,7 +204,7 @@ class AnnualPlanEntrypoints(Service):
         return change_entry(session, plan, entry_id, body)
 
     @http(
-        "PUT",
+        "PATCH",
         "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>/adaptations/<unit>",
         "campaign:write",
         response=schemas.AdaptationResponse,
@@ -221,7 +221,7 @@ class AnnualPlanEntrypoints(Service):
         unit: str,
         body: schemas.AdaptationRequest,
     ) -> AnnualPlanAdaptation:
-        """Create or replace a unit's own version of an entry in an annual plan."""
+        """Create or change a unit's own version of an entry in an annual plan."""
         return adapt_entry(session, tree, plan, entry_id, unit, body)
 
     @http("GET", "/annual-plans/<uuid:plan_id>/adoption", "campaign:read")

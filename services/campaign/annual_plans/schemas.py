@@ -129,14 +129,17 @@ class EntryChange:
 
 @dataclass(frozen=True, kw_only=True)
 class AdaptationRequest:
-    """A unit's local changes to an annual plan entry. Omitted fields keep the plan's values."""
+    """Changes to a unit's version of an annual plan entry.
 
-    title: Annotated[str | None, ImpersonalText()] = None
-    material: Annotated[str | None, ImpersonalText(max_length=MAX_MATERIAL_LENGTH)] = None
-    links: Annotated[list[LinkToMaterial] | None, Length(max=MAX_LINKS)] = None
-    from_on: Annotated[date | None, IsoDate(FIRST_DAY, data_key="from")] = None
-    to_on: Annotated[date | None, IsoDate(FIRST_DAY, data_key="to")] = None
-    dropped: bool = False
+    An omitted field stays as the unit sees it, and null makes a field follow the plan.
+    """
+
+    title: Annotated[str | None, ImpersonalText()] = UNSET
+    material: Annotated[str | None, ImpersonalText(max_length=MAX_MATERIAL_LENGTH)] = UNSET
+    links: Annotated[list[LinkToMaterial] | None, Length(max=MAX_LINKS)] = UNSET
+    from_on: Annotated[date | None, IsoDate(FIRST_DAY, data_key="from")] = UNSET
+    to_on: Annotated[date | None, IsoDate(FIRST_DAY, data_key="to")] = UNSET
+    dropped: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -75,6 +75,19 @@ def test_guest_who_joins_has_attended_but_stays_a_guest(session: Session) -> Non
     assert [event["member_id"] for event in voided] == [str(ANNA)] * 2
 
 
+def test_report_from_an_old_page_is_refused_but_its_repetition_is_not(session: Session) -> None:
+    activity = make_activity(session, **past_times())
+    for _ in range(2):
+        attend(session, activity, ANNA, guests=3, version=1)
+
+    with pytest.raises(Conflict) as refused:
+        attend(session, activity, BO, guests=0, version=1)
+    attend(session, activity, BO, version=2)
+
+    assert refused.value.code == "stale_revision"
+    assert held_counts(session) == [(2, 1, 3), (3, 2, 3)]
+
+
 def test_activity_can_be_held_without_attendees(session: Session) -> None:
     activity = make_activity(session, **past_times())
 

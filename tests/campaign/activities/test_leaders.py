@@ -206,7 +206,8 @@ def test_accepting_is_limited_but_withdrawing_is_not(
 ) -> None:
     allow_once(monkeypatch)
     activity = led_by_anna(session, is_public=True)
-    answer_request(session, ANNA, activity.id, LeaderAnswerRequest(accepts=True, is_public=False))
+    answer_request(session, ANNA, activity.id, LeaderAnswerRequest(accepts=True, is_public=True))
+    answer_request(session, ANNA, activity.id, LeaderAnswerRequest(is_public=False))
     answer_request(session, ANNA, activity.id, LeaderAnswerRequest(accepts=False))
 
     again = LeaderAnswerRequest(accepts=True, is_public=is_public)
@@ -214,9 +215,18 @@ def test_accepting_is_limited_but_withdrawing_is_not(
         answer_request(session, ANNA, activity.id, again)
 
 
+def test_choice_of_public_name_does_not_accept_again(session: Session) -> None:
+    activity = led_by_anna(session)
+    answer_request(session, ANNA, activity.id, LeaderAnswerRequest(accepts=False))
+
+    with pytest.raises(NotFound):
+        answer_request(session, ANNA, activity.id, LeaderAnswerRequest(is_public=True))
+
+
 def test_reporting_attendance_is_limited(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     allow_once(monkeypatch)
     activity = led_by_anna(session, **past_times())
+    report_sheet(session, ANNA, activity.id, SheetReport(present=[ANNA], guests=1))
     report_sheet(session, ANNA, activity.id, SheetReport(present=[ANNA], guests=1))
 
     correction = SheetReport(present=[ANNA], guests=2, version=activity.version)

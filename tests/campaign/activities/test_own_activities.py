@@ -143,6 +143,7 @@ def test_signing_up_is_limited_but_cancelling_is_not(
     allow_once(monkeypatch)
     activity = make_activity(session)
     signup = sign_up(session, ANNA, activity)
+    assert sign_up(session, ANNA, activity).id == signup.id
     own_signups.cancel_signup(session, member(session, ANNA), signup.id)
 
     with pytest.raises(TooManyRequests):

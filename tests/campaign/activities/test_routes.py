@@ -42,8 +42,8 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client
     assert campaign.post("/activities", payload) == evaluated[0]
     status, regraded = campaign.post(f"{path}/evaluation", {"grade": 1})
     assert status == 200
-    assert regraded == {**held, "grade": 1}
-    status, ungraded = campaign.post(f"{path}/evaluation", {"grade": None})
+    assert regraded == {**first_evaluated, "grade": 1}
+    status, ungraded = campaign.post(f"{path}/evaluation", {"grade": None, "worked": None})
     assert status == 200
     assert ungraded == held
 

@@ -46,7 +46,7 @@ def only_entry(session: Session, plan: AnnualPlan) -> AnnualPlanEntry:
 def adapt(
     session: Session, entry: AnnualPlanEntry, unit: str, **changes: Any
 ) -> AnnualPlanAdaptation:
-    """Create or replace the unit's adaptation of the entry."""
+    """Create or change the unit's adaptation of the entry."""
     result = adapt_entry(
         session,
         unit_tree_of(session),
@@ -85,8 +85,8 @@ def test_adaptation_applies_to_unit_and_its_descendants(
 def test_entry_uses_adaptation_from_nearest_unit(
     session: Session, only_entry: AnnualPlanEntry
 ) -> None:
-    adapt(session, only_entry, "skane", title="Skånes", dropped=True)
     adapt(session, only_entry, "1280", from_on=date(2027, 3, 10))
+    adapt(session, only_entry, "skane", title="Skånes", dropped=True)
 
     own = resolved_entry(session, only_entry, "1280-rosengard")
 
@@ -96,10 +96,27 @@ def test_entry_uses_adaptation_from_nearest_unit(
     assert resolved_entry(session, only_entry, "1281").dropped is True
 
 
+def test_change_keeps_what_the_unit_sees_in_the_other_fields(
+    session: Session, only_entry: AnnualPlanEntry
+) -> None:
+    adapt(session, only_entry, "skane", title="Skånes", to_on=date(2027, 4, 2))
+    adapt(session, only_entry, "1280", from_on=date(2027, 3, 10))
+    adapt(session, only_entry, "1280", to_on=None)
+
+    own = resolved_entry(session, only_entry, "1280")
+
+    assert (own.title, own.from_on, own.to_on) == ("Skånes", date(2027, 3, 10), MARCH[1])
+
+
 def test_version_increases_only_when_adaptation_changes(
     session: Session, only_entry: AnnualPlanEntry
 ) -> None:
-    changes: list[dict[str, Any]] = [{"links": []}, {"links": []}, {"dropped": True}, {}]
+    changes: list[dict[str, Any]] = [
+        {"links": []},
+        {"links": []},
+        {"dropped": True},
+        {"dropped": False},
+    ]
     versions = [adapt(session, only_entry, "1280", **change).version for change in changes]
     assert versions == [1, 1, 2, 3]
     assert resolved_entry(session, only_entry, "1280").dropped is False

@@ -46,9 +46,13 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
     with postgresql.transaction() as session:
         template_id = make_template(session).id
 
+    titles = ["Bättre", "Bäst"]
+
     def improve(session: Session) -> int:
         return add_version(
-            session, get_row(session, Template, template_id, lock=True), version_request()
+            session,
+            get_row(session, Template, template_id, lock=True),
+            version_request(title=titles.pop()),
         ).value.version
 
     assert run_overlapping(postgresql, improve, improve).result() == 3

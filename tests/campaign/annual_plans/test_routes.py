@@ -70,7 +70,7 @@ def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Client)
     body = template_body(unit="1280")
     first, again = (campaign.post("/templates", body) for _ in range(2))
     path = f"/templates/{body['id']}"
-    better = {"id": str(uuid4()), "title": "Bättre", "material": "Ny text", "links": []}
+    better = {"title": "Bättre", "material": "Ny text", "links": []}
     version = campaign.post(f"{path}/versions", better)
     review = {"unit": "1280", "grade": 4, "text": "Många kom.", "tried_on": "2026-03-01"}
     reviewed = campaign.post(f"{path}/reviews", review)
@@ -111,10 +111,10 @@ def test_branch_can_read_adapt_and_drop_its_entries(campaign: Client) -> None:
     change = {"title": "Torgmöte", "from": "2027-03-08", "material": "Vår text"}
 
     (before,) = campaign.get(f"{path}?unit=1280", unit="1280")[1]["entries"]
-    adapted = [campaign.call("PUT", own, change, unit="1280") for _ in range(2)]
+    adapted = [campaign.call("PATCH", own, change, unit="1280") for _ in range(2)]
     (after,) = campaign.get(f"{path}?unit=1280", unit="1280")[1]["entries"]
     whole = campaign.get(f"{path}/entries/{entry}?unit=1280", unit="1280")
-    dropped = campaign.call("PUT", own, {"dropped": True}, unit="1280")
+    dropped = campaign.call("PATCH", own, {"dropped": True}, unit="1280")
 
     assert before["title"] == "Temamöte i mars"
     assert before["from"] == "2027-03-01"
@@ -133,7 +133,7 @@ def test_branch_can_read_adapt_and_drop_its_entries(campaign: Client) -> None:
     assert dropped[1]["dropped"] is True
     assert dropped[1]["version"] == 2
     assert campaign.get(f"{path}?unit=skane")[1]["entries"] == []
-    assert campaign.call("PUT", own, change, unit="1281")[0] == 403
+    assert campaign.call("PATCH", own, change, unit="1281")[0] == 403
     assert campaign.get(path, unit="1280")[1]["entries"][0]["dropped"]
 
 
@@ -289,7 +289,7 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Clien
         ("POST", "/annual-plans", annual_plan_body(), BAD_ANNUAL_PLANS),
         ("POST", f"{path}/entries", entry_body(template["id"]), BAD_ENTRIES),
         ("POST", f"/templates/{template['id']}/reviews", good_review, BAD_REVIEWS),
-        ("PUT", f"{path}/entries/{entry}/adaptations/1280", {}, BAD_ADAPTATIONS),
+        ("PATCH", f"{path}/entries/{entry}/adaptations/1280", {}, BAD_ADAPTATIONS),
     ]
 
     def counts() -> list[int]:

@@ -18,6 +18,7 @@ from services.campaign.annual_plans.templates.schemas import (
     LinkToMaterial,
     ReviewRequest,
     TemplatesQuery,
+    VersionChange,
 )
 from services.campaign.annual_plans.templates.use_cases import (
     add_template,
@@ -91,19 +92,13 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
     assert template_titles(session) == {"Bättre"}
 
 
-def test_version_id_cannot_be_reused(session: Session) -> None:
-    first = make_template(session)
-    second = make_template(session)
-    request = version_request(material=None)
-    add_version(session, first, request)
+def test_version_keeps_what_the_change_omits(session: Session) -> None:
+    template = make_template(session)
+    add_version(session, template, VersionChange(material="Nyare text"))
 
-    with pytest.raises(Conflict):
-        add_version(session, first, replace(request, title="Bäst"))
-    with pytest.raises(Conflict):
-        add_version(session, second, request)
-    with pytest.raises(Conflict):
-        add_version(session, second, replace(request, id=first.id))
-    assert second.version == 1
+    version = add_version(session, template, VersionChange(title="Bäst")).value
+
+    assert (version.title, version.material) == ("Bäst", "Nyare text")
 
 
 def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -112,7 +107,7 @@ def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyP
     add_version(session, created, version_request())
 
     with pytest.raises(Conflict):
-        add_version(session, created, version_request())
+        add_version(session, created, version_request(title="Bäst"))
 
 
 def test_template_is_hidden_from_unrelated_units_until_shared(

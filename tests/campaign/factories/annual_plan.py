@@ -26,7 +26,7 @@ from services.campaign.annual_plans.templates.models import Template
 from services.campaign.annual_plans.templates.schemas import (
     LinkToMaterial,
     TemplateRequest,
-    VersionRequest,
+    VersionChange,
 )
 from services.campaign.annual_plans.templates.use_cases import add_template
 from services.campaign.annual_plans.use_cases import plan_annual_plan, publish_annual_plan
@@ -56,10 +56,9 @@ def template_request(**changes: Any) -> TemplateRequest:
     return replace(request, **changes)
 
 
-def version_request(**changes: Any) -> VersionRequest:
+def version_request(**changes: Any) -> VersionChange:
     """Build a request for a new template version."""
-    request = VersionRequest(id=uuid4(), title="Bättre", material="Text", links=[])
-    return replace(request, **changes)
+    return replace(VersionChange(title="Bättre", material="Text", links=[]), **changes)
 
 
 def make_template(session: Session, **changes: Any) -> Template:
@@ -128,10 +127,7 @@ def publish(session: Session, plan_id: UUID) -> AnnualPlan:
 
 def adaptation_request(**changes: Any) -> AdaptationRequest:
     """Build a request for a unit's local changes to an annual plan entry."""
-    request = AdaptationRequest(
-        title=None, material=None, links=None, from_on=None, to_on=None, dropped=False
-    )
-    return replace(request, **changes)
+    return AdaptationRequest(**changes)
 
 
 def next_annual_plan_request(**changes: Any) -> NextAnnualPlanRequest:

@@ -44,6 +44,7 @@ class CampaignFactory(Factory):
         self.entry_id = self.entry()
         # Sign-up requests use this activity, so tests must never cancel it.
         self.activity_id = self.activity()
+        self.series_id = self.activity()
         self.conference_id = self.conference()
         self.consultation()
         self.proposal()
@@ -281,13 +282,13 @@ def _template(seeded: SeededData) -> Body:
         "unit": seeded.home,
         "kind": "theme_meeting",
         "members_may_host": True,
-        **_version(seeded),
+        "id": str(uuid4()),
+        **_texts(),
     }
 
 
-def _version(_: SeededData) -> Body:
+def _texts() -> Body:
     return {
-        "id": str(uuid4()),
         "title": "Öppet möte om skolan",
         "material": "# Så gör ni",
         "links": [{"title": "Affisch", "url": "https://example.se/affisch"}],
@@ -328,9 +329,8 @@ def _entry(seeded: SeededData) -> Body:
     }
 
 
-def _adaptation(seeded: SeededData) -> Body:
-    texts = {name: value for name, value in _version(seeded).items() if name != "id"}
-    return {**texts, "from": str(RECENT), "to": str(TODAY), "dropped": True}
+def _adaptation(_: SeededData) -> Body:
+    return {**_texts(), "from": str(RECENT), "to": str(TODAY), "dropped": True}
 
 
 def _calendar(_: SeededData) -> Body:
@@ -525,6 +525,16 @@ EXAMPLES = {
         lambda _: {"part": "all"}, replay="harmless"
     ),
     "campaign PATCH /activities/{activity_id}/series": Example(_activity_change, replay="harmless"),
+    "campaign POST /activities/{activity_id}/series/revert": Example(
+        lambda seeded: {"dates": [{"activity_id": seeded.campaign.series_id, "title": "Förut"}]},
+        path={"activity_id": lambda seeded: seeded.campaign.series_id},
+        replay="harmless",
+    ),
+    "campaign POST /activities/{activity_id}/series/restore": Example(
+        lambda seeded: {"activity_ids": [seeded.campaign.series_id]},
+        path={"activity_id": lambda seeded: seeded.campaign.series_id},
+        replay="harmless",
+    ),
     "campaign POST /activities/{activity_id}/series/cancel": Example(
         lambda _: {"reason": "weather"}, conflict={"reason": "other"}
     ),
@@ -767,7 +777,7 @@ EXAMPLES = {
     ),
     "campaign POST /templates/{template_id}/unshare": Example(empty, replay="harmless"),
     "campaign POST /templates/{template_id}/versions": Example(
-        _version, conflict={"title": "En annan"}
+        lambda _: {**_texts(), "title": "Ett bättre möte"}, replay="harmless"
     ),
     "campaign POST /topics": Example(_topics, replay="harmless"),
     "campaign PATCH /topics/{word}": Example(
@@ -787,7 +797,7 @@ EXAMPLES = {
     "campaign PATCH /annual-plans/{plan_id}/entries/{entry_id}": Example(
         _entry_change, path={"entry_id": lambda seeded: seeded.campaign.entry()}, replay="harmless"
     ),
-    "campaign PUT /annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}": Example(
+    "campaign PATCH /annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}": Example(
         _adaptation, replay="harmless"
     ),
     "campaign POST /annual-plans/{plan_id}/next": Example(

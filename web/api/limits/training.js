@@ -2,6 +2,7 @@
 export const limits = {
   CompletionIds: {"completion_ids": {"maxItems": 1000}},
   CompletionsBatch: {"items": {"maxItems": 1000}},
+  ConversationOffers: {"offers": {"maxItems": 3}, "replaces": {"maxItems": 3}},
   CourseChange: {"title": {"maxLength": 200}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "link": {"maxLength": 500}, "required": {"maxItems": 20}, "earlier_required": {"maxItems": 20}},
   CourseRequest: {"title": {"maxLength": 200}, "unit": {"maxLength": 64}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "required": {"maxItems": 20}, "link": {"maxLength": 500}},
   EnrolRequest: {"member_ids": {"maxItems": 1000}},

@@ -5,107 +5,54 @@
  *
  * An activity can have a leader, who is a member, and partners, which are organisations that help to arrange it.
  * `partners` are chosen from a list in the party's configuration (the `programme`), and `other_partners` are typed.
- *
- * The officer's input is kept in three places, which `readEditable` brings together on saving:
- *
- * - `values` has what the fields contain at the moment of saving. An ordinary field needs nothing else.
- * - `draft` starts with the form's initial values. A field writes to it at once if other fields depend on the choice.
- *   For example, choosing "remote" sets `draft.mode`, which replaces the field for a place with one for a link.
- * - `times` renders the fields for the day and the hours, and keeps their values.
  */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Values } from "../../ui/fields.js" */
-/** @import { Partners } from "./host_fields.js" */
-import { getAll, patch, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+/** @import { MutationResult } from "../../ui/mutation.js" */
+/** @import { Changes } from "./changes.js" */
+/** @import { Period } from "./times.js" */
+import { getAll, post } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
-import { programme } from "../../texts/programme.js";
-import { diffValues, openFormDialog } from "../../ui/form.js";
+import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { createStaticResource } from "../../ui/resource.js";
+import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
-import { renderActivityFields, renderKindField, renderRepeatFields, renderTemplateField } from "./activity_fields.js";
+import { isSame } from "../../ui/values.js";
+import {
+  INTERVALS,
+  readEditable,
+  renderActivityFields,
+  renderKindField,
+  renderRepeatFields,
+  renderTemplateField,
+} from "./activity_fields.js";
+import { findReversals, patchOneDate, patchThisAndLaterDates, readChanges, revertDates } from "./changes.js";
 import { FIRST_KIND, kinds } from "./details.js";
-import { createLeaderAndPartnerFields, readLeaderAndPartners } from "./host_fields.js";
-import { fetchDates, fetchLaterDates, includesLaterDates, renderWhichDatesField } from "./series.js";
+import { createLeaderAndPartnerFields } from "./host_fields.js";
+import { fetchLaterDates, includesLaterDates, renderWhichDatesField } from "./series.js";
 import { t } from "./texts/index.js";
-import { TimeFields } from "./times.js";
+import { timeValuesOf } from "./times.js";
 
 /** @typedef {Campaign["ListedActivity"]} Activity */
-/** @typedef {Campaign["ActivityChange"]} Changes */
 /**
  * The initial values that a caller gives a new activity. Those without a field in the form are sent as they are.
  *
  * @typedef {Partial<Campaign["ActivityRequest"]>} Preset
  */
 /**
- * @typedef {object} DraftChoices
- * @property {Activity["kind"]} kind
- * @property {Activity["mode"]} mode Whether people meet on site, remotely, or both.
- * @property {boolean} open Whether the public may come. If not, `closed_reason` can say why.
- * @property {boolean} [board_only] Whether a saved activity is a board meeting. The server sets it.
- * @property {Campaign["SeriesRequest"]["every"] | undefined} [every] How often a new activity repeats, if it does.
+ * What the fields start with. The server sets `board_only`, which says that a saved activity is a board meeting.
+ *
+ * @typedef {Preset & {kind: string, board_only?: boolean}} Initial
  */
-/** @typedef {Preset & DraftChoices} Draft */
 
 const DAYS_TO_INVITE = 7;
 const DAYS_PER_WEEK = 7;
 const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
 /** If one of these changes, the server mails those who signed up. See services/campaign/activities/use_cases.py. */
 const FIELDS_THAT_NOTIFY = ["starts_at", "ends_at", "place", "link", "mode"];
-
-/**
- * Returns the editable values, as the officer has left them in the form.
- *
- * @param {Draft} draft
- * @param {TimeFields} times
- * @param {Values} values
- */
-function readEditable(draft, times, values) {
-  const { starts_at, ends_at } = times.toInstants();
-  const { leader_id, partners, other_partners } = readLeaderAndPartners(draft, values);
-  return {
-    title: values.text("title"),
-    description: values.optional("description"),
-    mode: draft.mode,
-    place: values.optional("place"),
-    link: values.optional("link"),
-    starts_at,
-    ends_at,
-    open: values.isChecked("open"),
-    closed_reason: values.optional("closed_reason"),
-    capacity: values.number("capacity") || null,
-    leader_id,
-    partners,
-    other_partners,
-  };
-}
-
-/**
- * Returns a saved activity's editable values, in the same format as `readEditable`, so that the two can be compared.
- *
- * @param {Activity} activity
- */
-function savedValuesOf(activity) {
-  // The form lists partners in this order. In any other order, the same partners would look like a change.
-  const partnersInFormOrder = /** @type {Partners} */ (Object.keys(programme.partners));
-  return {
-    title: activity.title,
-    description: activity.description ?? null,
-    mode: activity.mode,
-    place: activity.place ?? null,
-    link: activity.link ?? null,
-    starts_at: new Date(activity.starts_at).toISOString(),
-    ends_at: new Date(activity.ends_at).toISOString(),
-    open: activity.open,
-    closed_reason: activity.closed_reason ?? null,
-    capacity: activity.capacity ?? null,
-    leader_id: activity.leader_id ?? null,
-    partners: partnersInFormOrder.filter((partner) => activity.partners?.includes(partner)),
-    other_partners: activity.other_partners ?? [],
-  };
-}
 
 // Planning a new activity
 
@@ -124,56 +71,64 @@ function suggestDay(notBefore) {
  * @param {Pick<Unit, "code">} unit
  * @param {Preset & {day?: string, from?: string}} options `day` is the day to suggest. Without it, the dialog picks a
  *   day, but none before `from`.
- * @param {TimeFields} times The hours to suggest. Its day is overwritten.
+ * @param {Period} period The hours and the length to suggest.
  */
-export function planActivity(unit, { day, from, ...preset } = {}, times = new TimeFields(EVENING)) {
-  const id = newId();
-  times.day = day ?? suggestDay(from);
-  /** @type {Draft} */
-  const draft = { kind: FIRST_KIND, mode: "physical", ...preset, open: preset.open ?? true };
+export function planActivity(unit, { day, from, ...preset } = {}, period = EVENING) {
+  const initial = { kind: FIRST_KIND, ...preset };
+  const times = { ...timeValuesOf(period), day: day ?? suggestDay(from) };
   const templates = createStaticResource(() => getAll("/campaign/templates", { query: { unit: unit.code } }));
-  const renderLeaderAndPartners = createLeaderAndPartnerFields(draft, unit.code);
+  const renderLeaderAndPartners = createLeaderAndPartnerFields(initial, unit.code);
   return openFormDialog({
     title: t("activities.plan"),
+    limits: limits.SeriesRequest,
     fields(fields) {
-      const kindField = renderKindField(fields, draft, unit.code);
-      const repeatFields = renderRepeatFields(fields, draft);
-      const templateField = renderTemplateField(fields, draft, templates.value ?? []);
-      return html`${templateField}${renderActivityFields(fields, draft, times, { kindField, repeatFields })}
-        ${renderLeaderAndPartners(fields)}`;
+      const templateField = renderTemplateField(fields, initial.template_id, templates.value ?? []);
+      const onlyWhenNew = {
+        kindField: renderKindField(fields, initial.kind, unit.code),
+        repeatFields: renderRepeatFields(fields),
+      };
+      const { kind } = readFixed(fields.values, initial);
+      return html`${templateField}${renderActivityFields(fields, { ...initial, kind }, times, onlyWhenNew)}
+        ${renderLeaderAndPartners(fields, kind)}`;
     },
     async save(values) {
-      const { every, ...drafted } = draft;
-      const body = {
-        ...drafted, // Supplies what the form cannot change later, such as `kind` and `template_id`.
-        id, // In a series, the first date gets this id.
-        unit: unit.code,
-        ...readEditable(draft, times, values), // Supplies the rest, and overrides the draft's initial values.
-      };
-      const successMessage = every ? await createSeries(body, every, values.number("count")) : await createOne(body);
-      return { successMessage, href: buildUrl(`/activities/${id}`), undo: () => cancelAsMistake(id) };
+      const { id } = values; // In a series, the first date gets this id.
+      const stored = readFixed(values, initial);
+      const { every, count, ...fixed } = stored;
+      const body = { ...preset, id, unit: unit.code, ...fixed, ...readEditable(values) };
+      if (every) await post("/campaign/activities/series", { body: { ...body, every, count } });
+      else await post("/campaign/activities", { body });
+      const successMessage = describePlanned(values);
+      return { successMessage, href: buildUrl(`/activities/${id}`), undo: () => cancelAsMistake(id), stored };
+    },
+    async change(values, first) {
+      if (!isSame(readFixed(values, initial), first?.stored)) return withFinalNotice(first);
+      const patchDates = values.text("every") ? patchThisAndLaterDates : patchOneDate;
+      await patchDates(values.id, readChanges(values).changes);
+      return { successMessage: describePlanned(values) };
     },
   });
 }
 
 /**
- * @param {Campaign["ActivityRequest"]} body
- * @returns {Promise<string>} The success message.
+ * Returns the values that cannot be changed once the activity is saved. The fields for the kind and the template are
+ * missing until their choices have loaded.
+ *
+ * @param {Values} values
+ * @param {Initial} initial
  */
-async function createOne(body) {
-  await post("/campaign/activities", { body });
-  return t("activities.planned", { day: formatLongDay(body.starts_at) });
-}
+const readFixed = (values, initial) => ({
+  kind: values.text("kind") || initial.kind,
+  template_id: (values.get("template_id") ?? initial.template_id) || null,
+  every: INTERVALS.find((interval) => interval === values.text("every")),
+  count: values.number("count"),
+});
 
-/**
- * @param {Campaign["ActivityRequest"]} firstDate
- * @param {Campaign["SeriesRequest"]["every"]} every
- * @param {number} count
- * @returns {Promise<string>} The success message.
- */
-async function createSeries(firstDate, every, count) {
-  await post("/campaign/activities/series", { body: { ...firstDate, every, count } });
-  return t("activities.planned_series", { day: formatLongDay(firstDate.starts_at), count });
+/** @param {Values} values */
+function describePlanned(values) {
+  const day = formatLongDay(values.text("day"));
+  const count = values.number("count");
+  return values.text("every") ? t("activities.planned_series", { day, count }) : t("activities.planned", { day });
 }
 
 /**
@@ -206,13 +161,11 @@ export function copyActivity(activity) {
   // The party may have removed the activity's kind since. Until its `kinds` have loaded, assume that it has not.
   const kindIds = kinds.value?.map((kind) => kind.word);
   const kindStillExists = kindIds?.includes(activity.kind) ?? true;
-  const preset = {
-    ...savedValuesOf(activity),
-    kind: kindStillExists ? activity.kind : FIRST_KIND,
-    template_id: activity.template_id ?? null,
-    leader_id: null,
-  };
-  return planActivity({ code: activity.unit }, { ...preset, day }, new TimeFields(activity));
+  const { title, description, mode, place, link, open, closed_reason, capacity, partners, other_partners } = activity;
+  const texts = { title, description, place, link, closed_reason, partners, other_partners };
+  const kind = kindStillExists ? activity.kind : FIRST_KIND;
+  const preset = { ...texts, kind, template_id: activity.template_id, mode, open, capacity, day };
+  return planActivity({ code: activity.unit }, preset, activity);
 }
 
 // Changing a saved activity
@@ -222,22 +175,23 @@ export function copyActivity(activity) {
  * @param {boolean} hasInvited Whether an invitation has been mailed.
  */
 export function changeActivity(activity, hasInvited) {
-  const draft = { ...activity };
-  const times = new TimeFields(activity);
-  const renderLeaderAndPartners = createLeaderAndPartnerFields(draft, activity.unit);
+  const renderLeaderAndPartners = createLeaderAndPartnerFields(activity, activity.unit);
   return openFormDialog({
     title: t("activities.change_title"),
+    limits: limits.ActivityChange,
     fields(fields) {
       const whichDatesField = renderWhichDatesField(fields, activity, t("activities.keeps_own"));
       return html`${renderSignupNotice(activity, hasInvited)}${whichDatesField}
-      ${renderActivityFields(fields, draft, times)}${renderLeaderAndPartners(fields)}`;
+      ${renderActivityFields(fields, activity, timeValuesOf(activity))}${renderLeaderAndPartners(fields, activity.kind)}`;
     },
-    async save(values) {
-      const { changes, earlier } = diffValues(savedValuesOf(activity), readEditable(draft, times, values));
-      if (includesLaterDates(values)) return changeThisAndLaterDates(activity, changes);
+    async change(values, first) {
+      const hasOtherReach = first && includesLaterDates(values) !== Boolean(first.stored);
+      if (hasOtherReach) return withFinalNotice(first);
+      if (includesLaterDates(values)) return changeThisAndLaterDates(activity, values, first?.stored);
+      const { changes, earlier } = readChanges(values);
       await patchOneDate(activity.id, changes);
       return {
-        successMessage: appendMailNotice(t("activities.changed"), activity, changes),
+        successMessage: appendMailNotice(t("activities.changed"), activity, earlier),
         undo: () => patchOneDate(activity.id, earlier),
       };
     },
@@ -245,45 +199,22 @@ export function changeActivity(activity, hasInvited) {
 }
 
 /**
- * @param {string} activity_id
- * @param {Changes} body
- */
-const patchOneDate = (activity_id, body) =>
-  patch("/campaign/activities/{activity_id}", { path: { activity_id }, body });
-
-/**
- * @param {string} activity_id
- * @param {Changes} body
- */
-const patchThisAndLaterDates = (activity_id, body) =>
-  patch("/campaign/activities/{activity_id}/series", { path: { activity_id }, body });
-
-/**
  * @param {Activity} activity
- * @param {Changes} changes
+ * @param {Values} values
+ * @param {Activity[]} [datesBefore] The dates as they were before an attempt that is stored.
+ * @returns {Promise<MutationResult>}
  */
-async function changeThisAndLaterDates(activity, changes) {
-  const datesBefore = await fetchLaterDates(activity);
-  await patchThisAndLaterDates(activity.id, changes);
-  const datesAfter = await fetchDates(activity);
-  const changedDates = datesBefore.filter((before) =>
-    datesAfter.some((after) => after.id === before.id && after.version !== before.version),
-  );
-  const message = t("activities.changed_series", { count: changedDates.length });
-  return { successMessage: appendMailNotice(message, activity, changes), undo: () => restoreDates(datesBefore) };
-}
-
-/**
- * Gives each date of a series its earlier values back.
- *
- * `patchOneDate` won't do, because a field that is changed on one date alone stops following the series. So each step
- * also overwrites the later dates, and the following steps correct those. If three dates had the places A, A and B,
- * the first step gives A, A, A, the second changes nothing, and the third gives A, A, B.
- *
- * @param {Activity[]} datesBefore The dates as they were, earliest first.
- */
-async function restoreDates(datesBefore) {
-  for (const date of datesBefore) await patchThisAndLaterDates(date.id, savedValuesOf(date));
+async function changeThisAndLaterDates(activity, values, datesBefore) {
+  datesBefore ??= await fetchLaterDates(activity);
+  const { changes, earlier } = readChanges(values);
+  const { items: datesAfter } = await patchThisAndLaterDates(activity.id, changes);
+  const editableNames = /** @type {(keyof ReturnType<typeof readEditable>)[]} */ (Object.keys(readEditable(values)));
+  const reversals = findReversals(datesBefore, datesAfter, editableNames);
+  return {
+    successMessage: appendMailNotice(t("activities.changed_series", { count: reversals.length }), activity, earlier),
+    undo: () => revertDates(activity.id, reversals),
+    stored: datesBefore,
+  };
 }
 
 /** @param {Activity} activity */

@@ -6,7 +6,7 @@
  */
 
 /** @import { Values } from "../../ui/fields.js" */
-/** @import { Draft } from "./activity_form.js" */
+/** @import { Initial } from "./activity_form.js" */
 import { get, getAll } from "../../api/client.js";
 import { getUnit } from "../../api/session.js";
 import { compareTexts } from "../../texts/formats.js";
@@ -16,18 +16,16 @@ import { programme } from "../../texts/programme.js";
 import { storedText } from "../../texts/stored/index.js";
 import { openDialog } from "../../ui/dialog.js";
 import { Fields } from "../../ui/fields.js";
-import { markFormDirty } from "../../ui/form.js";
 import { html, nothing, repeat } from "../../ui/html.js";
 import { button, emptyState } from "../../ui/layout.js";
 import { pickByName } from "../../ui/pickers.js";
-import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { topicOptions } from "../topics.js";
 import { hasRule } from "./details.js";
 import { fetchLeaders, leaderName, partnersOf } from "./hosts.js";
 import { t } from "./texts/index.js";
 
-/** @typedef {NonNullable<Draft["partners"]>} Partners */
+/** @typedef {NonNullable<Initial["partners"]>} Partners */
 
 const MAX_OFFERS = 100;
 
@@ -77,24 +75,17 @@ function findRepresentative(unit) {
   const fields = new Fields();
   const pendingFilters = fetchFilters(unit);
   const filters = createStaticResource(() => pendingFilters);
-  /**
-   * A filter is undefined until the officer changes it, and empty for "any".
-   * @type {{district?: string, topic?: string}}
-   */
-  const chosen = {};
   const offers = createStaticResource(async () => {
-    const district = chosen.district ?? (await pendingFilters).ownDistrict;
-    const query = { district: district || programme.root, topic: chosen.topic || undefined, limit: MAX_OFFERS };
+    const district = fields.values.get("district") ?? (await pendingFilters).ownDistrict;
+    const topic = fields.values.text("topic") || undefined;
+    const query = { district: district || programme.root, topic, limit: MAX_OFFERS };
     return get("/membership/leader-offers", { query });
   });
   /** @type {(name: "district" | "topic", label: string, choices: {value: string, label: string}[], value?: string) => unknown} */
   const filterField = (name, label, choices, value) =>
     fields.select(name, label, [{ value: "", label: t("leaders.any") }, ...choices], {
       value,
-      onChange(text) {
-        chosen[name] = text;
-        offers.refetch();
-      },
+      onChange: offers.refetch,
     });
   const renderFilterFields = () =>
     renderResource(
@@ -114,77 +105,74 @@ function findRepresentative(unit) {
 }
 
 /**
- * Returns the function that renders the fields. A choice of leader is written to the draft.
- * @param {Draft} draft
+ * Returns the function that renders the fields for an activity of a kind.
+ * @param {Initial} initial
  * @param {string} unit
  */
-export function createLeaderAndPartnerFields(draft, unit) {
-  const { id, leader_id } = draft;
-  // The draft has only the leader's id. The name is loaded for a saved activity, and comes with any new choice.
+export function createLeaderAndPartnerFields(initial, unit) {
+  const { id, leader_id } = initial;
+  // A saved activity has only its leader's id, whereas a new choice comes with the name.
   const savedLeader = createStaticResource(async () =>
     id && leader_id ? (await fetchLeaders([{ id }])).get(id) : undefined,
   );
-  /** @type {string | undefined} */
-  let chosenName;
-
-  /**
-   * @param {{id: string | null, name?: string} | undefined} leader Undefined if a dialog was dismissed. A null id removes the leader.
-   */
-  function choose(leader) {
-    if (!leader) return;
-    draft.leader_id = leader.id;
-    chosenName = leader.name;
-    markFormDirty();
-    rerender();
-    // The button that had the focus has just been replaced.
-    document.querySelector(/** @type {"button"} */ (".leader-field button"))?.focus();
-  }
-
   const pickMember = () => pickByName(t("leaders.pick"), { unit, purpose: storedText("purpose.leader") });
 
   /** @param {Fields} fields */
   function renderLeaderField(fields) {
+    const leader = fields.state("leader", /** @type {Partial<Leader> | null} */ (leader_id ? { id: leader_id } : null));
+    /** @param {Leader | null | undefined} chosen Undefined if a dialog was dismissed. */
+    function choose(chosen) {
+      if (chosen === undefined) return;
+      leader.set(chosen && { id: chosen.id, name: chosen.name });
+      // The button that had the focus has just been replaced.
+      document.querySelector(/** @type {"button"} */ (".leader-field button"))?.focus();
+    }
     const options = { isOptional: true, hint: t("leaders.hint"), errorMessage: t("leaders.invalid") };
     const field = fields.declare("leader_id", t("leaders.leader"), options);
-    const content = draft.leader_id
-      ? html`<b>${chosenName ?? (savedLeader.value && leaderName(savedLeader.value))}</b>
-          ${button(t("leaders.remove"), () => choose({ id: null }), { variant: "tertiary" })}`
+    const content = leader.value
+      ? html`<b>${leader.value.name ?? (savedLeader.value && leaderName(savedLeader.value))}</b>
+          ${button(t("leaders.remove"), () => choose(null), { variant: "tertiary" })}`
       : html`${button(t("leaders.pick"), async () => choose(await pickMember()))}
           ${button(t("leaders.find"), async () => choose(await findRepresentative(unit)))}`;
     return html`<fieldset class="choices leader-field" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
       <legend class="ds-label">${field.label}</legend>${field.hint}<div class="buttons">${content}</div>${field.error}</fieldset>`;
   }
 
-  return (/** @type {Fields} */ fields) => {
+  return (/** @type {Fields} */ fields, /** @type {string} */ kind) => {
     // A saved board meeting has its own `board_only` flag, which stays even if the programme changes the kind's rules.
-    const isForBoard = hasRule(draft.kind, "board_only") || draft.board_only;
-    return isForBoard ? nothing : [renderLeaderField(fields), renderPartnerFields(fields, draft)];
+    const isForBoard = hasRule(kind, "board_only") || initial.board_only;
+    return isForBoard ? nothing : [renderLeaderField(fields), renderPartnerFields(fields, initial)];
   };
 }
 
 /**
  * Tick boxes for the programme's usual partners, and a text for others. They are folded away while empty.
- * @type {(fields: Fields, draft: Draft) => unknown}
+ * @type {(fields: Fields, initial: Initial) => unknown}
  */
-function renderPartnerFields(fields, draft) {
+function renderPartnerFields(fields, initial) {
   const choices = Object.entries(programme.partners).map(([value, name]) => ({ value, label: translate(name) }));
-  const othersOptions = { isOptional: true, maxLength: 500, hint: t("leaders.other_partners_hint") };
+  const othersOptions = {
+    value: initial.other_partners?.join("; "),
+    isOptional: true,
+    hint: t("leaders.other_partners_hint"),
+    errorMessage: t("leaders.invalid_partners"),
+  };
   const hasError = fields.errors.has("other_partners");
-  return html`<details class="folded" ?open=${Boolean(partnersOf(draft)) || hasError}><summary>${t("leaders.partners")}</summary>
+  return html`<details class="folded" ?open=${Boolean(partnersOf(initial)) || hasError}><summary>${t("leaders.partners")}</summary>
     <div class="stack">
-      ${choices.length ? fields.choices("partners", t("leaders.usual_partners"), choices, { values: draft.partners ?? [], isOptional: true }) : nothing}
-      ${fields.input("other_partners", t("leaders.other_partners"), { ...othersOptions, value: draft.other_partners?.join("; "), errorMessage: t("leaders.invalid_partners") })}
+      ${choices.length ? fields.choices("partners", t("leaders.usual_partners"), choices, { values: initial.partners ?? [], isOptional: true }) : nothing}
+      ${fields.input("other_partners", t("leaders.other_partners"), othersOptions)}
     </div></details>`;
 }
 
 /**
  * Returns the fields' values for the request that saves the activity.
- * @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}}
+ * @type {(values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}}
  */
-export function readLeaderAndPartners(draft, values) {
+export function readLeaderAndPartners(values) {
   const others = values.text("other_partners").split(";");
   return {
-    leader_id: hasRule(draft.kind, "board_only") ? null : (draft.leader_id ?? null),
+    leader_id: values.get("leader")?.id ?? null,
     partners: /** @type {Partners} */ (values.all("partners")),
     other_partners: [...new Set(others.map((name) => name.trim()).filter(Boolean))],
   };

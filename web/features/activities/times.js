@@ -14,11 +14,10 @@
  * those two midnights, so a request does not include it.
  */
 
-/** @import { Fields } from "../../ui/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 import { t } from "../../texts/common/index.js";
 import { addDays, dayOf, formatDay, formatLongDay, formatTime, instantOf, timeOf } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
-import { rerender } from "../../ui/render.js";
 
 /** @typedef {{starts_at: string, ends_at: string, all_day: boolean}} Period */
 
@@ -50,82 +49,63 @@ export function hoursOf({ starts_at, ends_at, all_day }) {
   return `${formatTime(starts_at)} – ${formatDay(ends_at)} ${formatTime(ends_at)}`;
 }
 
-/** A form's fields for the day and the hours, and their current values. */
-export class TimeFields {
-  /** @param {Period} period */
-  constructor({ starts_at, ends_at, all_day }) {
-    this.isAllDay = all_day;
-    this.day = dayOf(starts_at);
-    // An all-day activity gets office hours, which show if the officer unchecks "All day".
-    this.from = all_day ? "09:00" : timeOf(starts_at);
-    this.to = all_day ? "17:00" : timeOf(ends_at);
-    const daysUntilEnd = (Date.parse(dayOf(ends_at)) - Date.parse(this.day)) / DAY_MS;
-    const isSingleNight = daysUntilEnd === 1 && this.to <= this.from;
-    const countsDayOfEnd = !all_day && !isSingleNight;
-    this.days = countsDayOfEnd ? daysUntilEnd + 1 : daysUntilEnd;
-    // A saved activity can be longer than the form allows, and must still be editable.
-    this.maxDays = Math.max(MAX_DAYS, this.days);
-  }
+/**
+ * Converts an activity's instants to the values of the form's fields.
+ * @param {Period} period
+ */
+export function timeValuesOf({ starts_at, ends_at, all_day }) {
+  const day = dayOf(starts_at);
+  // An all-day activity gets office hours, which show if the officer unchecks "All day".
+  const from = all_day ? "09:00" : timeOf(starts_at);
+  const to = all_day ? "17:00" : timeOf(ends_at);
+  const daysUntilEnd = (Date.parse(dayOf(ends_at)) - Date.parse(day)) / DAY_MS;
+  const countsDayOfEnd = !all_day && !(daysUntilEnd === 1 && to <= from);
+  return { day, days: countsDayOfEnd ? daysUntilEnd + 1 : daysUntilEnd, from, to, all_day };
+}
 
-  /** Whether the hours pass midnight, as 22:00 to 02:00 does. `to` is empty while its field is incomplete. */
-  get #isSingleNight() {
-    return !this.isAllDay && this.days === 1 && Boolean(this.to) && this.to <= this.from;
-  }
+/** @typedef {ReturnType<typeof timeValuesOf>} TimeValues */
 
-  /** Converts the form's values to those of the API. */
-  toInstants() {
-    const from = this.isAllDay ? "00:00" : this.from;
-    const to = this.isAllDay ? "00:00" : this.to;
-    const countsDayOfEnd = !this.isAllDay && !this.#isSingleNight;
-    const daysUntilEnd = countsDayOfEnd ? this.days - 1 : this.days;
-    const dayOfEnd = addDays(this.day, daysUntilEnd);
-    return { starts_at: instantOf(this.day, from), ends_at: instantOf(dayOfEnd, to) };
-  }
+/**
+ * Whether the hours pass midnight, as 22:00 to 02:00 does. `to` is empty while its field is incomplete.
+ * @param {Values} values
+ */
+function isSingleNight(values) {
+  const to = values.text("to");
+  return !values.isChecked("all_day") && values.number("days") === 1 && to !== "" && to <= values.text("from");
+}
 
-  /** @param {Partial<Pick<TimeFields, "isAllDay" | "day" | "from" | "to" | "days">>} changes */
-  #set(changes) {
-    Object.assign(this, changes);
-    rerender();
-  }
+/**
+ * Converts the form's values to those of the API.
+ * @param {Values} values
+ */
+export function readTimes(values) {
+  const isAllDay = values.isChecked("all_day");
+  const day = values.text("day");
+  const countsDayOfEnd = !isAllDay && !isSingleNight(values);
+  const dayOfEnd = addDays(day, countsDayOfEnd ? values.number("days") - 1 : values.number("days"));
+  return {
+    starts_at: instantOf(day, isAllDay ? "00:00" : values.text("from")),
+    ends_at: instantOf(dayOfEnd, isAllDay ? "00:00" : values.text("to")),
+  };
+}
 
-  /** @param {Fields} fields */
-  #renderHours(fields) {
-    const endOptions = { value: this.to, apiNames: ["ends_at"], errorMessage: t("activities.invalid_end") };
-    return fields.hours(
-      ["from", t("activities.from"), { value: this.from, onChange: (from) => this.#set({ from }) }],
-      ["to", t("activities.to"), { ...endOptions, onChange: (to) => this.#set({ to }) }],
-    );
-  }
-
-  /** @param {Fields} fields */
-  render(fields) {
-    const dayField = fields.input("day", t("activities.day"), {
-      type: "date",
-      ...DAY_LIMITS,
-      value: this.day,
-      apiNames: ["starts_at"], // The API's errors about `starts_at` are shown at this field.
-      onChange: (day) => this.#set({ day }),
-    });
-    const daysField = fields.input("days", t("activities.days"), {
-      type: "number",
-      min: 1,
-      max: this.maxDays,
-      value: this.days || "",
-      onChange: (days) => this.#set({ days: Number(days) }),
-    });
-    const hoursFields = this.isAllDay ? nothing : this.#renderHours(fields);
-    const nightNotice = html`<p class="ds-alert" data-color="info" role="status">${t("activities.ends_next_day")}</p>`;
-    const allDayField = fields.checkbox("all_day", t("activities.all_day"), {
-      value: this.isAllDay,
-      onChange: (isAllDay) => this.#set({ isAllDay }),
-    });
-    return html`
-      <div class="columns">
-        ${dayField}
-        ${daysField}
-      </div>
-      ${hoursFields}
-      ${this.#isSingleNight ? nightNotice : nothing}
-      ${allDayField}`;
-  }
+/**
+ * @param {Fields} fields
+ * @param {TimeValues} initial
+ */
+export function renderTimeFields(fields, { day, days, from, to, all_day }) {
+  const dayOptions = { type: "date", ...DAY_LIMITS, value: day, apiNames: ["starts_at"] };
+  // A saved activity can be longer than the form allows, and must still be editable.
+  const daysOptions = { type: "number", min: 1, max: Math.max(MAX_DAYS, days), value: days };
+  const dayFields = html`<div class="columns">
+    ${fields.input("day", t("activities.day"), dayOptions)}
+    ${fields.input("days", t("activities.days"), daysOptions)}
+  </div>`;
+  const allDayField = fields.checkbox("all_day", t("activities.all_day"), { value: all_day });
+  const endOptions = { value: to, apiNames: ["ends_at"], errorMessage: t("activities.invalid_end") };
+  const hoursFields = fields.values.isChecked("all_day")
+    ? nothing
+    : fields.hours(["from", t("activities.from"), { value: from }], ["to", t("activities.to"), endOptions]);
+  const nightNotice = html`<p class="ds-alert" data-color="info" role="status">${t("activities.ends_next_day")}</p>`;
+  return html`${dayFields} ${hoursFields} ${isSingleNight(fields.values) ? nightNotice : nothing} ${allDayField}`;
 }

@@ -3,18 +3,23 @@
  *
  * The service counts prospects among the guests, but the dialog ticks them by name. So an activity with five guests, of
  * whom two are prospects, shows two ticks and 3 in the field for guests.
+ *
+ * A report names the `version` of the activity that the dialog shows. If somebody else has reported since, the server
+ * refuses it, and the dialog shows their report, with this officer's own ticks on top.
  */
 
 /** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Activity } from "../../features/activities/activity_form.js" */
 import { get, post } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { hasRule } from "../../features/activities/details.js";
 import { formatLongDay } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
-import { Form, markFormDirty } from "../../ui/form.js";
+import { Form } from "../../ui/form.js";
 import { html, nothing, repeat } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
-import { loadStyles, rerender } from "../../ui/render.js";
+import { loadStyles } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { MemberSearch } from "./member_search.js";
 import { voidAttendance } from "./outcomes.js";
@@ -23,162 +28,184 @@ import { t } from "./texts/index.js";
 
 await loadStyles(new URL("activities.css", import.meta.url));
 
-const MAX_GUESTS = 100_000;
-
 /**
  * @typedef {object} Row
  * @property {string} id
  * @property {boolean} isMember False for a prospect.
  * @property {string} name
- * @property {string} note
- * @property {boolean} came What the service has recorded so far.
- * @property {boolean} isChecked What the dialog shows now.
+ * @property {string} [note]
+ * @property {boolean} [came] What the service has recorded so far.
+ * @property {boolean} [isExpected] Whether this is a member with a seat, who is ticked in advance in a first report.
  * @property {boolean} [isRegular] Whether this is a member who usually comes, but has not signed up.
  */
+/** @typedef {{activity: Campaign["ActivityResponse"], rows: Row[]}} Sheet */
+/**
+ * The attendance as it is stored, or is to be. `guests` includes the prospects among `present`.
+ * @typedef {{present: Row[], guests: number, signatures: number | null}} Attendance
+ */
 
-class AttendanceSheet {
-  #search = new MemberSearch((member) => this.#add(member));
+/**
+ * @param {string} activity_id
+ * @returns {Promise<Sheet>}
+ */
+async function fetchSheet(activity_id) {
+  // Read the version first. A report that comes in between then causes a refusal, instead of being overwritten.
+  const activity = await get("/campaign/activities/{activity_id}", { path: { activity_id } });
+  const [people, regulars] = await Promise.all([fetchActivityParticipants(activity_id), fetchRegulars(activity_id)]);
+  /** @type {Row[]} */
+  const rows = people.map(({ signup, ...person }) => {
+    const status = signup?.status;
+    const signupText = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
+    const note = [signupText, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
+    return { ...person, note, isExpected: person.isMember && status === "signed_up" };
+  });
+  for (const regular of without(regulars, people)) rows.push({ ...regular, isMember: true, isRegular: true });
+  return { activity, rows };
+}
 
-  /**
-   * @param {Campaign["ActivityResponse"]} activity
-   * @param {Awaited<ReturnType<typeof fetchActivityParticipants>>} people
-   * @param {Awaited<ReturnType<typeof fetchRegulars>>} regulars
-   */
-  constructor(activity, people, regulars) {
-    this.activity = activity;
-    this.isCorrection = activity.status === "held";
-    /** @type {Row[]} */
-    this.rows = people.map(({ signup, ...person }) => {
-      const status = signup?.status;
-      const signupText = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
-      const note = [signupText, !person.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
-      const isExpected = person.isMember && status === "signed_up";
-      return { ...person, note, isChecked: this.isCorrection ? person.came : isExpected };
-    });
-    for (const regular of regulars.filter(({ id }) => !people.some((person) => person.id === id)))
-      this.rows.push({ ...regular, isMember: true, note: "", came: false, isChecked: false, isRegular: true });
-    const recorded = idsOf(people.filter((person) => person.came));
-    /** How many members came, but have been erased since. They have no row, but still count. */
-    this.erasedCount = activity.members - recorded.member_ids.length;
-    this.unnamedGuests = Math.max(0, activity.guests - recorded.prospect_ids.length);
-    this.form = new Form({ fields: (fields) => this.#renderFields(fields), save: (values) => this.#save(values) });
-  }
+/** @type {<T extends {id: string}>(people: T[], others: {id: string}[]) => T[]} */
+const without = (people, others) => people.filter((person) => !others.some(({ id }) => id === person.id));
 
-  get #count() {
-    return this.erasedCount + this.rows.filter((row) => row.isChecked).length + this.unnamedGuests;
-  }
+/** @type {(sheet: Sheet) => Attendance} */
+const recordedOf = ({ activity: { guests, signatures }, rows }) => ({
+  present: rows.filter((row) => row.came),
+  guests,
+  signatures,
+});
 
-  /** @param {() => Promise<unknown>} close */
-  render(close) {
-    this.form.options.submitLabel = t("activities.save_count", { count: this.#count });
-    return html`${this.#search.render()}${this.form.render(close)}`;
-  }
+/**
+ * Returns the sheet's rows, after the members whom the officer has `added` by searching.
+ * @type {(sheet: Sheet, values: Values) => Row[]}
+ */
+const rowsOf = (sheet, values) => [...without(/** @type {Row[]} */ (values.get("added")), sheet.rows), ...sheet.rows];
 
-  /** @param {{id: string, name: string}} member */
-  #add({ id, name }) {
-    const row = this.rows.find((candidate) => candidate.id === id);
-    if (row) row.isChecked = true;
-    else this.rows.unshift({ id, name, isMember: true, note: "", came: false, isChecked: true });
-    markFormDirty();
-  }
+/**
+ * `ticks` has only the boxes that the officer has touched, so that the others follow a newer report.
+ * @type {(sheet: Sheet, values: Values) => Attendance}
+ */
+function readAttendance(sheet, values) {
+  const isCorrection = sheet.activity.status === "held";
+  const ticks = values.get("ticks");
+  const present = rowsOf(sheet, values).filter((row) => ticks[row.id] ?? (isCorrection ? row.came : row.isExpected));
+  const unnamedGuests = Math.max(0, Math.floor(values.number("guests")));
+  const signatures = values.optional("signatures") ? values.number("signatures") : null;
+  return { present, guests: unnamedGuests + idsOf(present).prospect_ids.length, signatures };
+}
 
+/** @type {(sheet: Sheet, values: Values) => number} */
+function countAttendees(sheet, values) {
+  // Members who came, but have been erased since, have no row but still count.
+  const erasedCount = sheet.activity.members - idsOf(recordedOf(sheet).present).member_ids.length;
+  const { present, guests } = readAttendance(sheet, values);
+  return erasedCount + idsOf(present).member_ids.length + guests;
+}
+
+/** @type {(fields: Fields, rows: Row[], present: Row[]) => unknown} */
+function renderTickList(fields, rows, present) {
+  const presentIds = new Set(present.map(({ id }) => id));
   /** @param {Row} row */
-  #checkbox(row) {
-    const toggle = () => {
-      row.isChecked = !row.isChecked;
-      rerender();
-    };
-    return html`<li><label><input class="ds-input" type="checkbox" .checked=${row.isChecked} @change=${toggle}>
-      <span><b>${row.name}</b><small class="detail">${row.note}</small></span></label></li>`;
+  function renderTick({ id, name, note }) {
+    const toggle = () => fields.set("ticks", { ...fields.values.get("ticks"), [id]: !presentIds.has(id) });
+    return html`<li><label><input class="ds-input" type="checkbox" .checked=${presentIds.has(id)} @change=${toggle}>
+      <span><b>${name}</b><small class="detail">${note}</small></span></label></li>`;
   }
+  return rows.length ? html`<ul class="ticks">${repeat(rows, (row) => row.id, renderTick)}</ul>` : nothing;
+}
 
-  /** @param {Row[]} rows */
-  #renderTickList(rows) {
-    const ticks = repeat(
-      rows,
-      (row) => row.id,
-      (row) => this.#checkbox(row),
-    );
-    return rows.length ? html`<ul class="ticks">${ticks}</ul>` : nothing;
+/** @type {(fields: Fields, sheet: Sheet) => unknown} */
+function renderCountFields(fields, sheet) {
+  const { present, guests, signatures } = recordedOf(sheet);
+  const guestsOptions = { type: "number", value: Math.max(0, guests - idsOf(present).prospect_ids.length) };
+  const signaturesOptions = {
+    type: "number",
+    isOptional: true,
+    hint: t("activities.signatures_hint"),
+    value: signatures,
+  };
+  /** @type {(label: string, icon: "plus" | "minus", step: number) => unknown} */
+  function renderStepButton(label, icon, step) {
+    const onClick = () => fields.set("guests", Math.max(0, Math.floor(fields.values.number("guests")) + step));
+    return button(label, onClick, { icon, isIconOnly: true, isRepeatable: true });
   }
+  return html`
+    <div class="stepper">
+      ${fields.input("guests", t("activities.guests"), guestsOptions)}
+      ${renderStepButton(t("activities.fewer_guests"), "minus", -1)}${renderStepButton(t("activities.more_guests"), "plus", 1)}
+    </div>
+    ${hasRule(sheet.activity.kind, "signatures") ? fields.input("signatures", t("activities.signatures"), signaturesOptions) : nothing}`;
+}
 
-  /** @param {Fields} fields */
-  #renderFields(fields) {
-    const onChange = (/** @type {string} */ value) => {
-      this.unnamedGuests = Math.max(0, Math.floor(Number(value)));
-      rerender();
-    };
-    /** @type {(label: string, icon: "plus" | "minus", change: number) => unknown} */
-    const renderStepButton = (label, icon, change) => {
-      const onClick = () => {
-        const input = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("guests")));
-        input.value = String(Math.max(0, this.unnamedGuests + change));
-        onChange(input.value);
-        markFormDirty();
-      };
-      return button(label, onClick, { icon, isIconOnly: true, isRepeatable: true });
-    };
-    const count = { type: "number", min: 0, max: MAX_GUESTS };
-    const signatures = {
-      ...count,
-      max: 10_000_000,
-      isOptional: true,
-      hint: t("activities.signatures_hint"),
-      value: this.activity.signatures,
-    };
-    const regulars = this.rows.filter((row) => row.isRegular);
-    return html`
-      ${this.rows.length ? nothing : html`<p class="soft">${t("activities.add_first")}</p>`}
-      ${this.#renderTickList(this.rows.filter((row) => !row.isRegular))}
-      ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${this.#renderTickList(regulars)}` : nothing}
-      <div class="stepper">
-        ${fields.input("guests", t("activities.guests"), { ...count, value: this.unnamedGuests, onChange })}
-        ${renderStepButton(t("activities.fewer_guests"), "minus", -1)}${renderStepButton(t("activities.more_guests"), "plus", 1)}
-      </div>
-      ${hasRule(this.activity.kind, "signatures") ? fields.input("signatures", t("activities.signatures"), signatures) : nothing}`;
+/** @type {(fields: Fields, sheet: Sheet, search: MemberSearch) => unknown} */
+function renderFields(fields, sheet, search) {
+  const added = fields.state("added", /** @type {Row[]} */ ([]));
+  const ticks = fields.state("ticks", {});
+  /** @param {{id: string, name: string}} member */
+  function add({ id, name }) {
+    added.set([{ id, name, isMember: true }, ...without(added.value, [{ id }])]);
+    ticks.set({ ...ticks.value, [id]: true });
   }
+  const countFields = renderCountFields(fields, sheet);
+  const rows = rowsOf(sheet, fields.values);
+  const { present } = readAttendance(sheet, fields.values);
+  const regulars = rows.filter((row) => row.isRegular);
+  return html`${search.render(add)}
+    ${rows.length ? nothing : html`<p class="soft">${t("activities.add_first")}</p>`}
+    ${renderTickList(fields, without(rows, regulars), present)}
+    ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${renderTickList(fields, regulars, present)}` : nothing}
+    ${countFields}`;
+}
 
-  /** @param {Values} values */
-  async #save(values) {
-    const { id, guests: earlierGuests, signatures: earlierSignatures } = this.activity;
-    const path = { activity_id: id };
-    /** @param {Campaign["AttendanceRequest"]} body */
-    const postAttendance = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
-    if (!this.isCorrection) {
-      // Somebody else may have reported since the dialog opened. Our undo would then void their report too.
-      const { status } = await get("/campaign/activities/{activity_id}", { path });
-      if (status === "held") return { successMessage: t("activities.already_reported") };
-    }
-    // The request has only the changes: the ids of those who came, and `absent` for those who no longer count.
-    const added = this.rows.filter((row) => row.isChecked && !row.came);
-    const removed = this.rows.filter((row) => !row.isChecked && row.came);
-    const prospects = this.rows.filter((row) => row.isChecked && !row.isMember);
-    const guests = this.unnamedGuests + prospects.length;
-    const signatures = values.optional("signatures") ? values.number("signatures") : null;
-    const saved = await postAttendance({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures });
-    const reversal = {
-      ...idsOf(removed),
-      absent: added.map((row) => row.id),
-      guests: earlierGuests,
-      signatures: earlierSignatures,
-    };
-    return {
-      successMessage: t("activities.reported", { count: saved.members + saved.guests }),
-      rowId: id,
-      undo: () => (this.isCorrection ? postAttendance(reversal) : voidAttendance(this.activity)),
-    };
-  }
+/**
+ * Sends the difference between the attendance that is stored at `version`, and the wanted one.
+ * @param {{id: string, version: number}} activity
+ * @param {Attendance} stored
+ * @param {Attendance} wanted
+ */
+function postAttendance({ id, version }, stored, { present, guests, signatures }) {
+  const absent = without(stored.present, present).map((row) => row.id);
+  const body = { ...idsOf(without(present, stored.present)), absent, guests, version };
+  if (signatures !== stored.signatures) Object.assign(body, { signatures });
+  return post("/campaign/activities/{activity_id}/attendance", { path: { activity_id: id }, body });
+}
+
+/**
+ * @param {Sheet} sheet
+ * @param {Values} values
+ * @param {{activity: Sheet["activity"], attendance: Attendance}} stored What an earlier attempt has stored, if any.
+ */
+async function report(sheet, values, stored = { activity: sheet.activity, attendance: recordedOf(sheet) }) {
+  const attendance = readAttendance(sheet, values);
+  const activity = await postAttendance(stored.activity, stored.attendance, attendance);
+  const isCorrection = sheet.activity.status === "held";
+  return {
+    successMessage: t("activities.reported", { count: activity.members + activity.guests }),
+    rowId: activity.id,
+    undo: () => (isCorrection ? postAttendance(activity, attendance, recordedOf(sheet)) : voidAttendance(activity)),
+    stored: { activity, attendance },
+  };
 }
 
 /** @param {Activity} activity */
 export function reportAttendance({ id, title, starts_at }) {
-  const sheet = createStaticResource(async () => {
-    const activity = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
-    return new AttendanceSheet(...(await Promise.all([activity, fetchActivityParticipants(id), fetchRegulars(id)])));
+  const resource = createStaticResource(() => fetchSheet(id));
+  const sheet = () => /** @type {Sheet} */ (resource.value); // The form is shown only once it has loaded.
+  const search = new MemberSearch();
+  /** @type {Form} */
+  const form = new Form({
+    limits: limits.AttendanceRequest,
+    submitLabel: () => t("activities.save_count", { count: countAttendees(sheet(), form.values) }),
+    fields: (fields) => renderFields(fields, sheet(), search),
+    async change(values, first) {
+      const isFirstLatest = first?.stored.activity.version >= sheet().activity.version;
+      return report(sheet(), values, isFirstLatest ? first?.stored : undefined).catch(async (error) => {
+        if (hasErrorCode(error, "stale_revision")) await resource.refetch();
+        throw error;
+      });
+    },
   });
   return openDialog(
     t("activities.who_came"),
     (close) => html`<p class="soft">${title}, ${formatLongDay(starts_at)}</p>
-      ${renderResource(sheet, (loaded) => loaded.render(close))}`,
+      ${renderResource(resource, () => form.render(close))}`,
   );
 }

@@ -25,6 +25,9 @@ const postRevoke = (id) => post("/campaign/calendars/{calendar_id}/revoke", { pa
 async function create(unit) {
   const id = newId();
   const { address } = await post("/campaign/units/{code}/calendar", { path: { code: unit.code }, body: { id } });
+  // The answer to a repeated request has no address, because the service has only its hash.
+  if (!address)
+    return { successMessage: t("activities.calendar_lost"), undo: () => postRevoke(id), isIncomplete: true };
   addresses.set(id, `${location.origin}${address}`);
   return { successMessage: t("activities.calendar_created"), undo: () => postRevoke(id) };
 }

@@ -1,13 +1,21 @@
 /** The search box with which an officer adds a member to an activity's attendance. */
 
+import { limits } from "../../api/limits/membership.js";
 import { describeError } from "../../ui/errors.js";
 import { html } from "../../ui/html.js";
 import { rerender } from "../../ui/render.js";
 import { findMembers } from "./people.js";
 import { t } from "./texts/index.js";
 
+/** @typedef {(member: {id: string, name: string}) => void} OnChoose */
+
 const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 8;
+
+/** Enter in a text field would save the form around it. */
+function keepFormOpen(/** @type {KeyboardEvent} */ event) {
+  if (event.key === "Enter") event.preventDefault();
+}
 
 export class MemberSearch {
   /**
@@ -16,11 +24,6 @@ export class MemberSearch {
    */
   #result = {};
   #timer = 0;
-
-  /** @param {(member: {id: string, name: string}) => void} onChoose */
-  constructor(onChoose) {
-    this.onChoose = onChoose;
-  }
 
   /** @param {HTMLInputElement} input */
   async #find(input) {
@@ -37,9 +40,10 @@ export class MemberSearch {
   /**
    * Hands over the member, and empties the box for the next one.
    * @param {{id: string, name: string}} member
+   * @param {OnChoose} onChoose
    */
-  #choose(member) {
-    this.onChoose(member);
+  #choose(member, onChoose) {
+    onChoose(member);
     this.#result = {};
     const input = /** @type {HTMLInputElement} */ (document.getElementById("add-member"));
     input.value = "";
@@ -47,7 +51,8 @@ export class MemberSearch {
     rerender();
   }
 
-  render() {
+  /** @param {OnChoose} onChoose */
+  render(onChoose) {
     const { hits, error } = this.#result;
     const onInput = (/** @type {Event & {target: HTMLInputElement}} */ { target }) => {
       clearTimeout(this.#timer);
@@ -55,12 +60,13 @@ export class MemberSearch {
     };
     const found = hits && (hits.length > MAX_HITS ? t("picker.more") : t("picker.hits", { count: hits.length }));
     const buttons = hits?.slice(0, MAX_HITS).map(
-      (hit) => html`<li><button type="button" @click=${() => this.#choose(hit)}>
+      (hit) => html`<li><button type="button" @click=${() => this.#choose(hit, onChoose)}>
         <b>${hit.name}</b> <span class="soft">${hit.unit_name}</span></button></li>`,
     );
     return html`<div>
       <label class="ds-field"><span class="ds-label">${t("activities.add_member")}</span>
-        <input class="ds-input" id="add-member" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
+        <input class="ds-input" id="add-member" type="search" autocomplete="off" maxlength=${limits.SearchRequest.name.maxLength}
+          @input=${onInput} @keydown=${keepFormOpen}></label>
       <p class="soft" role="status">${error ? describeError(error) : found}</p>
       <ul class="hits">${buttons}</ul></div>`;
   }

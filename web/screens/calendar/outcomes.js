@@ -13,8 +13,11 @@
  */
 
 /** @import { Activity } from "../../features/activities/activity_form.js" */
+/** @import { Values } from "../../ui/fields.js" */
 import { post } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { renderSignupNotice } from "../../features/activities/activity_form.js";
+import { patchOneDate } from "../../features/activities/changes.js";
 import { knownReasonOrOther, REASONS } from "../../features/activities/details.js";
 import { fetchLaterDates, includesLaterDates, renderWhichDatesField } from "../../features/activities/series.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -31,12 +34,12 @@ export const gradeChoices = () =>
 const pathOf = (activity) => ({ activity_id: activity.id });
 
 /**
- * Removes the report.
+ * Removes the report, unless somebody has corrected it since `version`.
  *
- * @param {{id: string}} activity
+ * @param {{id: string, version: number}} activity
  */
-export const voidAttendance = (activity) =>
-  post("/campaign/activities/{activity_id}/attendance/void", { path: pathOf(activity), body: {} });
+export const voidAttendance = ({ id, version }) =>
+  post("/campaign/activities/{activity_id}/attendance/void", { path: { activity_id: id }, body: { version } });
 
 /**
  * @param {Activity} activity
@@ -75,26 +78,28 @@ export async function removeReport(activity) {
 export function evaluateActivity(activity) {
   const { grade, worked, improve } = activity;
   // The server rejects a text with contact details or an identity number, which "activities.impersonal" explains.
-  const textOptions = { isOptional: true, maxLength: 1000, errorMessage: t("activities.impersonal") };
+  const textOptions = { isOptional: true, errorMessage: t("activities.impersonal") };
   return openFormDialog({
     title: t("activities.evaluation"),
+    limits: limits.ActivityEvaluationRequest,
     fields: (fields) => html`
       ${fields.choices("grade", t("activities.how"), gradeChoices(), { value: String(grade) })}
       ${fields.textarea("worked", t("activities.worked"), { ...textOptions, value: worked })}
       ${fields.textarea("improve", t("activities.improve"), { ...textOptions, value: improve })}`,
-    async save(values) {
-      await postEvaluation(activity, {
-        grade: values.number("grade"),
-        worked: values.optional("worked"),
-        improve: values.optional("improve"),
-      });
-      return {
-        successMessage: t("activities.evaluated"),
-        undo: () => postEvaluation(activity, { grade, worked, improve }),
-      };
+    async change(values) {
+      const { changes, earlier } = values.diff(readEvaluation);
+      await postEvaluation(activity, changes);
+      return { successMessage: t("activities.evaluated"), undo: () => postEvaluation(activity, earlier) };
     },
   });
 }
+
+/** @param {Values} values */
+const readEvaluation = (values) => ({
+  grade: values.number("grade") || null,
+  worked: values.optional("worked"),
+  improve: values.optional("improve"),
+});
 
 /**
  * Opens the dialog that cancels an activity. If its time has passed, the dialog only asks why it did not take place.
@@ -132,11 +137,10 @@ async function cancelThisAndLaterDates(activity, reason) {
   const dates = await fetchLaterDates(activity); // Includes this date.
   const body = { reason: knownReasonOrOther(reason) };
   await post("/campaign/activities/{activity_id}/series/cancel", { path: pathOf(activity), body });
+  const restoration = { path: pathOf(activity), body: { activity_ids: dates.map(({ id }) => id) } };
   return {
     successMessage: t("activities.cancelled_series", { count: dates.length }),
-    async undo() {
-      for (const date of dates) await postRestore(date);
-    },
+    undo: () => post("/campaign/activities/{activity_id}/series/restore", restoration),
   };
 }
 
@@ -153,12 +157,16 @@ export function restoreActivity(activity) {
   }
   const needsLink = activity.mode !== "physical" && !activity.link;
   if (!needsLink) return runMutation(() => restore(null));
-  const linkOptions = { maxLength: 500, errorMessage: t("activities.invalid_link") };
+  const linkOptions = { errorMessage: t("activities.invalid_link") };
   return openFormDialog({
     title: t("activities.restore"),
     submitLabel: t("activities.restore"),
+    limits: limits.ActivityRestoreRequest,
     fields: (fields) => html`<p>${t("activities.restore_link")}</p>
         ${fields.input("link", t("activities.link"), linkOptions)}`,
     save: (values) => restore(values.text("link")),
+    async change(values) {
+      await patchOneDate(activity.id, { link: values.text("link") });
+    },
   });
 }

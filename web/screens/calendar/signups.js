@@ -4,6 +4,7 @@
 /** @import { Participant } from "./people.js" */
 /** @import { Resource } from "../../ui/resource.js" */
 import { post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState, itemList } from "../../ui/layout.js";
 import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
@@ -29,8 +30,8 @@ async function add(activity) {
     description: (candidate) => candidate.unit_name,
   });
   if (!member) return;
-  const request = { path: { activity_id: activity.id }, body: { member_id: member.id } };
   await runMutation(async () => {
+    const request = { path: { activity_id: activity.id }, body: { id: newId(), member_id: member.id } };
     const signup = await post("/campaign/activities/{activity_id}/signups", request);
     const successMessage = t(signup.status === "waiting" ? "activities.is_waiting" : "activities.is_signed_up", {
       name: member.name,

@@ -12,8 +12,12 @@ import { runMutation } from "../../ui/mutation.js";
 import { createResource, createStaticResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
-/** @param {Campaign["OwnOfferRequest"]} offer */
-const saveOffer = ({ is_offered, topics }) => put("/campaign/me/leader-offer", { body: { is_offered, topics } });
+/**
+ * With `earlier_topics`, the server applies only the difference, and keeps what has been ticked on another page.
+ * @type {(is_offered: boolean, topics: string[], earlier_topics: string[]) => Promise<unknown>}
+ */
+const saveOffer = (is_offered, topics, earlier_topics) =>
+  put("/campaign/me/leader-offer", { body: { is_offered, topics, earlier_topics } });
 
 /** @param {Campaign["OwnOffer"]} stored */
 function changeOffer(stored) {
@@ -27,9 +31,11 @@ function changeOffer(stored) {
   const form = new Form({
     fields: (fields) =>
       html`<div class="many-choices">${fields.choices("topics", t("leading.topics"), topics.value ?? [], options)}</div>`,
-    async save(values) {
-      await saveOffer({ is_offered: true, topics: values.all("topics") });
-      return { successMessage: t("leading.offer_saved"), undo: () => saveOffer(stored) };
+    async change(values, first) {
+      const chosen = values.all("topics");
+      await saveOffer(true, chosen, first?.stored ?? stored.topics);
+      const undo = () => saveOffer(stored.is_offered, stored.topics, chosen);
+      return { successMessage: t("leading.offer_saved"), undo, stored: chosen };
     },
   });
   return openDialog(t("leading.offer"), (close) => renderResource(topics, () => form.render(close)));
@@ -44,8 +50,8 @@ export function createLeaderOfferView() {
   /** @param {Campaign["OwnOffer"]} stored */
   const withdraw = (stored) =>
     runMutation(async () => {
-      await saveOffer({ is_offered: false, topics: [] });
-      return { successMessage: t("leading.offer_withdrawn"), undo: () => saveOffer(stored) };
+      await saveOffer(false, [], stored.topics);
+      return { successMessage: t("leading.offer_withdrawn"), undo: () => saveOffer(true, stored.topics, []) };
     });
   return () => {
     const stored = offer.value;

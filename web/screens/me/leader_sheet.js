@@ -1,6 +1,6 @@
 /** The sheet, which tells an activity's leader who has signed up. It is rendered as a list, or as fields for checking who came. */
 
-/** @import { Fields } from "../../ui/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 import { html } from "../../ui/html.js";
 import { emptyState, itemList } from "../../ui/layout.js";
 import { t } from "./texts/index.js";
@@ -27,20 +27,35 @@ function people({ entries }) {
 }
 
 /** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
-export function renderSheetFields(fields, { status }, sheet) {
+export function renderSheetFields(fields, { status, version }, sheet) {
+  // From the first edit on, the form keeps the version that was shown, even if the page loads a newer report behind it.
+  const shownVersion = fields.state("version", version);
+  const keepVersion = () => shownVersion.set(shownVersion.value);
   const isRecorded = status === "held";
   // Until the attendance is recorded, the members who have a seat are checked in advance.
   const checked = sheet.entries.filter((person) => (isRecorded ? person.came : person.is_member && !person.is_waiting));
   const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
-  const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
+  const guests = { type: "number", value: sheet.guests, hint: t("leading.guests_hint"), onChange: keepVersion };
   const present = {
     values: checked.map(({ id }) => id),
     hint: isRecorded ? null : t("leading.present_hint"),
     errorMessage: t("leading.list_changed"),
+    onChange: keepVersion,
   };
   return html`
     ${fields.choices("present", t("leading.present"), choices, present)}
     ${fields.input("guests", t("leading.guests"), guests)}`;
+}
+
+/**
+ * The server refuses the report if somebody else has reported since `version`.
+ * @param {Values} values
+ */
+export function readSheet(values) {
+  // After such a refusal the form shows the newer report, and counts that as the earlier value of each field.
+  const { earlier } = values.diff((all) => ({ version: all.number("version") }));
+  const version = earlier.version ?? values.number("version");
+  return { present: values.all("present"), guests: values.number("guests"), version };
 }
 
 /** @param {Sheet} sheet */

@@ -77,7 +77,7 @@ export function openAnswerDialog(activity, dates = [activity]) {
     formatError: formatLeadingError,
     fields: (fields) => html`${renderActivityFacts(activity, dates)}<p>${t("leading.accept_about")}</p>
       ${activity.open ? fields.checkbox("is_public", t("leading.public"), { hint: t("leading.public_about") }) : nothing}`,
-    async save(values) {
+    async change(values) {
       await postAnswer(activity, { accepts: true, is_public: values.isChecked("is_public"), series });
       return { successMessage: t("leading.accepted") };
     },

@@ -15,6 +15,7 @@
 /** @import { Send as SendProposal } from "../../features/proposals/form.js" */
 /** @import { Content, Screen } from "../../types.js" */
 import { get, post } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { startTimeOf } from "../../features/activities/times.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
 import { renderContactLine } from "../../features/members/contacts.js";
@@ -29,7 +30,7 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { shareButton } from "../../ui/share.js";
 import { switches } from "../../ui/switches.js";
 import { showPlan } from "./hosting.js";
-import { renderSheetFields, renderSignupList } from "./leader_sheet.js";
+import { readSheet, renderSheetFields, renderSignupList } from "./leader_sheet.js";
 import {
   canRecordAttendance,
   fetchLedActivities,
@@ -75,7 +76,7 @@ const isLeading = (activity) => activity.leader_answer === "accepted" && activit
 function renderPublicNameSwitch(activity) {
   const onChange = () =>
     runMutation(async () => {
-      await postAnswer(activity, { accepts: true, is_public: !activity.leader_is_public, series: true });
+      await postAnswer(activity, { is_public: !activity.leader_is_public, series: true });
       return { successMessage: t("me.choice_saved") };
     }, formatLeadingError);
   const label = t("leading.public");
@@ -184,16 +185,17 @@ export default function ledActivityPage({ path }) {
   const resource = createResource(() => fetchPageData(activity_id));
   const attendanceForm = new Form({
     submitLabel: t("leading.save"),
+    limits: limits.SheetReport,
     formatError: formatLeadingError,
     fields(fields) {
       const pageData = resource.value;
       return pageData?.sheet ? renderSheetFields(fields, pageData.activity, pageData.sheet) : nothing;
     },
-    async save(values) {
-      const version = resource.value?.activity.version ?? 0;
-      const body = { present: values.all("present"), guests: values.number("guests"), version };
-      await post("/campaign/me/led-activities/{activity_id}/sheet", { path: { activity_id }, body });
-      return { successMessage: t("leading.saved") };
+    async change(values, first) {
+      const body = readSheet(values);
+      body.version = Math.max(body.version, first?.stored ?? 0);
+      const saved = await post("/campaign/me/led-activities/{activity_id}/sheet", { path: { activity_id }, body });
+      return { successMessage: t("leading.saved"), stored: saved.version };
     },
   });
 

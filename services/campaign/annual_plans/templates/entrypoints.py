@@ -42,7 +42,7 @@ from services.campaign.annual_plans.templates.schemas import (
     TemplateResponse,
     TemplatesQuery,
     TemplateWhole,
-    VersionRequest,
+    VersionChange,
     VersionResponse,
 )
 
@@ -75,9 +75,9 @@ class TemplateEntrypoints(Service):
         change_log_retention="short",
     )
     def add_template_version(
-        self, session: Session, template: Template, body: VersionRequest
+        self, session: Session, template: Template, body: VersionChange
     ) -> Created[TemplateVersion]:
-        """Add a version to a template."""
+        """Add a version to a template, unless the request changes nothing."""
         return use_cases.add_version(session, template, body)
 
     @http(

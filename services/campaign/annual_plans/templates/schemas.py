@@ -14,6 +14,7 @@ from marshmallow.validate import Length
 from infra.core.ids import new_id
 from infra.validation.fields import IsoDate, NewId, QueryBool, QueryInt, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
 from services.campaign.activities.schemas import KindWord, Link
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 
@@ -37,6 +38,15 @@ class VersionRequest:
     """Instructions for holding the activity."""
     links: Annotated[list[LinkToMaterial], Length(max=MAX_LINKS)] = field(default_factory=list)
     """Links to further material."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class VersionChange:
+    """What differs from the template's latest version."""
+
+    title: Annotated[str, ImpersonalText()] = UNSET
+    material: Annotated[str | None, ImpersonalText(max_length=MAX_MATERIAL_LENGTH)] = UNSET
+    links: Annotated[list[LinkToMaterial], Length(max=MAX_LINKS)] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,7 +6,7 @@ template is to add a version, so an entry keeps the version that it was planned 
 exception is a takedown, in which a chair overwrites unsuitable texts with "Removed".
 """
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from uuid import UUID
 
 from sqlalchemy import Text, or_, select, update
@@ -19,6 +19,7 @@ from infra.domain.date_checks import check_not_future
 from infra.domain.takedowns import REMOVED
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from infra.validation.schema import provided_fields
 from services.campaign.activities.kinds import check_kind
 from services.campaign.annual_plans.templates.models import (
     Template,
@@ -27,8 +28,10 @@ from services.campaign.annual_plans.templates.models import (
 )
 from services.campaign.annual_plans.templates.schemas import (
     MAX_VERSIONS,
+    LinkToMaterial,
     ReviewRequest,
     TemplateRequest,
+    VersionChange,
     VersionRequest,
 )
 
@@ -71,27 +74,25 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> Crea
 
 
 def add_version(
-    session: Session, template: Template, request: VersionRequest
+    session: Session, template: Template, change: VersionChange
 ) -> Created[TemplateVersion]:
-    """Add a version to a template, whose row must be locked."""
-    version = _new_version(template.id, template.version + 1, request)
-
-    def check() -> None:
-        if template.version >= MAX_VERSIONS:
-            raise Conflict(
-                "too_many_template_versions",
-                f"A template has at most {MAX_VERSIONS} versions. Create a new template.",
-            )
-
-    created = create_one(
-        session,
-        version,
-        check=check,
-        is_replay=lambda stored: _is_same_version(stored, version),
-    )
-    if created.is_new:
-        template.version += 1
-    return created
+    """Add a version to a locked template. If nothing changes, return the latest version instead."""
+    latest = get_version(session, template.id, template.version)
+    links = [LinkToMaterial(**link) for link in latest.links]
+    texts = VersionRequest(title=latest.title, material=latest.material, links=links)
+    changed_texts = replace(texts, **provided_fields(change))
+    if changed_texts == texts:
+        return Created(latest, is_new=False)
+    if template.version >= MAX_VERSIONS:
+        raise Conflict(
+            "too_many_template_versions",
+            f"A template has at most {MAX_VERSIONS} versions. Create a new template.",
+        )
+    template.version += 1
+    version = _new_version(template.id, template.version, changed_texts)
+    session.add(version)
+    session.flush()
+    return Created(version, is_new=True)
 
 
 def take_down(session: Session, template: Template, part: str) -> None:

@@ -18,7 +18,7 @@ from infra.core.errors import Conflict, invalid
 from infra.database.attempts import count_own_action
 from infra.localisation import clock
 from infra.validation.fields import StrictInt
-from services.campaign.activities.attendance import get_attendees, record_attendance
+from services.campaign.activities.attendance import get_attendees, is_recorded, record_attendance
 from services.campaign.activities.events import MAX_GUESTS
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
@@ -75,25 +75,11 @@ def report_sheet(
             "You can tick who came once you have accepted, and the activity has begun.",
         )
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
-    _check_not_outdated(activity, sheet, report)
-    record_attendance(session, activity, _attendance_of(activity, sheet, report))
-    count_own_action(session, "report_attendance", member_id)  # Raises if over the daily limit.
+    attendance = _attendance_of(activity, sheet, report)
+    if not is_recorded(session, activity, attendance):
+        record_attendance(session, activity, attendance)
+        count_own_action(session, "report_attendance", member_id)  # Raises if over the daily limit.
     return activity
-
-
-def _check_not_outdated(activity: Activity, sheet: Sheet, report: SheetReport) -> None:
-    """Raise Conflict if the report would overwrite an attendance that the leader has not seen.
-
-    A repeated request also has an old `version`, but it changes nothing, and is accepted.
-    """
-    is_outdated = activity.status == "held" and report.version != activity.version
-    recorded_present = {entry.id for entry in sheet.entries if entry.came}
-    changes_attendance = set(report.present) != recorded_present or report.guests != sheet.guests
-    if is_outdated and changes_attendance:
-        raise Conflict(
-            "attendance_changed",
-            "Somebody has recorded the attendance meanwhile. Read the sheet again.",
-        )
 
 
 def _attendance_of(activity: Activity, sheet: Sheet, report: SheetReport) -> AttendanceRequest:
@@ -109,4 +95,5 @@ def _attendance_of(activity: Activity, sheet: Sheet, report: SheetReport) -> Att
         absent=[entry.id for entry in sheet.entries if entry.id not in present_ids],
         guests=report.guests + len(prospect_ids),
         held_on=activity.held_on,
+        version=report.version,
     )

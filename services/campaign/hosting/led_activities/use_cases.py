@@ -5,7 +5,7 @@ have accepted. If the activity `is_hosted`, the leader offered to arrange it, an
 The leader records the attendance on a *sheet* of the participants' names (see `sheets.py`).
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Annotated
 from uuid import UUID
@@ -37,7 +37,8 @@ SHEET_PERIOD = timedelta(days=7)
 class LeaderAnswerRequest:
     """A member's answer when asked to lead an activity. `series` applies it to later repeats."""
 
-    accepts: bool
+    accepts: bool | None = None
+    """Leave it out to change only `is_public`."""
     is_public: bool = False
     notice_version: NoticeVersion = None
     series: bool = False
@@ -135,6 +136,10 @@ def answer_request(
 ) -> Activity:
     """Store whether the member will lead the activity. A host who declines also cancels it."""
     activity = lock_led(session, member_id, activity_id)
+    if request.accepts is None:
+        if activity.leader_answer != "accepted":
+            raise NotFound("You lead no such activity. Choose one from your list.")
+        request = replace(request, accepts=True)
     host_declines = activity.is_hosted and not request.accepts
     if host_declines and activity.leader_answer == "declined":
         # The first answer cancelled the activity, but an officer may have restored it since. A
@@ -163,15 +168,15 @@ def _repeats_with_same_answer(session: Session, activity: Activity) -> list[Acti
 def _counts_towards_daily_limit(activity: Activity, request: LeaderAnswerRequest) -> bool:
     """Return False for the answers that must never be refused as too many.
 
-    These are declining, and withdrawing the consent to be named in public, which a leader does by
-    accepting again without `is_public`.
+    These are declining, repeating an answer, and withdrawing the consent to be named in public.
     """
-    withdraws_consent = activity.leader_answer == "accepted" and not request.is_public
-    return request.accepts and not withdraws_consent
+    if activity.leader_answer == "accepted":
+        return bool(request.accepts) and request.is_public and not activity.leader_is_public
+    return bool(request.accepts)
 
 
 def _store_answer(activity: Activity, request: LeaderAnswerRequest) -> None:
-    is_public = request.accepts and request.is_public
+    is_public = bool(request.accepts) and request.is_public
     activity.leader_answer = "accepted" if request.accepts else "declined"
     activity.leader_is_public = is_public
     # The consent to be named is stored with the version of the privacy notice that was shown.

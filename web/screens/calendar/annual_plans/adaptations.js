@@ -11,10 +11,11 @@
 
 /** @import { Unit } from "../../../types.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
-import { get, put } from "../../../api/client.js";
+import { get, patch } from "../../../api/client.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { inReadersLanguage, renderMaterial } from "../../../features/activities/material.js";
 import { openDialog } from "../../../ui/dialog.js";
-import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
@@ -48,39 +49,28 @@ function fetchWithMaterial(unit, annualPlan, entry) {
 }
 
 /**
- * Saves the unit's changes to an entry, and returns the function that undoes them.
- *
  * @param {Unit} unit
- * @param {EntryWithMaterial} entry
- * @param {Adaptation} changes
+ * @param {Entry} entry
+ * @param {Adaptation} body A null makes that field follow the annual plan.
  */
-async function saveAdaptation(unit, entry, changes) {
-  const path = { ...pathOf(entry), unit: unit.code };
-  /** @param {Adaptation} body */
-  const putAdaptation = (body) =>
-    put("/campaign/annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}", { path, body });
-
-  // A saved adaptation replaces the one that applied before, and any field that it omits follows the annual plan.
-  // So if the entry is adapted already, repeat its current values. If it is not, there is nothing to keep.
-  const { title, from, to, material, links, dropped } = entry;
-  const earlier = entry.adapted_by ? { title, from, to, material, links, dropped } : {};
-  await putAdaptation({ ...earlier, ...changes });
-  return () => putAdaptation(earlier);
-}
+const adapt = (unit, entry, body) =>
+  patch("/campaign/annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}", {
+    path: { ...pathOf(entry), unit: unit.code },
+    body,
+  });
 
 /**
  * Drops an entry from the unit's plan, or brings it back.
  *
  * @param {Unit} unit
- * @param {AnnualPlan} annualPlan
  * @param {Entry} entry
  * @param {boolean} dropped
  */
-export const setDropped = (unit, annualPlan, entry, dropped) =>
+export const setDropped = (unit, entry, dropped) =>
   runMutation(async () => {
-    const current = await fetchWithMaterial(unit, annualPlan, entry);
-    const undo = await saveAdaptation(unit, current, { dropped });
-    return { successMessage: t(dropped ? "annual_plan.dropped" : "annual_plan.restored"), undo };
+    await adapt(unit, entry, { dropped });
+    const successMessage = t(dropped ? "annual_plan.dropped" : "annual_plan.restored");
+    return { successMessage, undo: () => adapt(unit, entry, { dropped: !dropped }) };
   });
 
 /**
@@ -89,27 +79,28 @@ export const setDropped = (unit, annualPlan, entry, dropped) =>
  * @param {EntryWithMaterial} entry
  */
 function openAdaptationForm(unit, annualPlan, entry) {
-  const { title, from, to } = entry;
   // The material can include translations, of which the officer edits only their own language.
   const material = entry.material ? inReadersLanguage(entry.material) : null;
   const materialOptions = {
     value: material,
     isOptional: true,
     rows: 8,
-    maxLength: 20_000,
     errorMessage: t("activities.impersonal"), // The server rejects a text with contact details or an identity number.
   };
   return openFormDialog({
     title: t("annual_plan.adapt"),
+    limits: limits.AdaptationRequest,
     fields: (fields) => html`
       <p class="soft">${t("annual_plan.adapt_about", { unit: unit.name })}</p>
       ${renderEntryFields(fields, annualPlan, entry)}
       ${fields.textarea("material", t("activities.material"), materialOptions)}`,
-    async save(values) {
-      const edited = { ...entryValues(values), material: values.optional("material") };
-      const { changes } = diffValues({ title, from, to, material }, edited);
-      const undo = await saveAdaptation(unit, entry, changes);
-      return { successMessage: t("annual_plan.changed"), undo };
+    async change(values) {
+      const { changes, earlier } = values.diff((all) => ({ ...entryValues(all), material: all.optional("material") }));
+      await adapt(unit, entry, changes);
+      // The undo returns the material in all its languages. An entry that was not adapted follows the plan again.
+      const names = /** @type {(keyof typeof earlier)[]} */ (Object.keys(earlier));
+      const reversal = Object.fromEntries(names.map((name) => [name, entry.adapted_by ? entry[name] : null]));
+      return { successMessage: t("annual_plan.changed"), undo: () => adapt(unit, entry, reversal) };
     },
   });
 }
@@ -134,5 +125,5 @@ export async function openEntry(unit, annualPlan, entry) {
       ${renderResource(withMaterial, (loaded) => html`${buttons}${renderMaterial(loaded)}`)}`;
   });
   if (choice === "adapt" && withMaterial.value) await openAdaptationForm(unit, annualPlan, withMaterial.value);
-  if (choice === "drop") await setDropped(unit, annualPlan, entry, true);
+  if (choice === "drop") await setDropped(unit, entry, true);
 }

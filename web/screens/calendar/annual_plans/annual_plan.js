@@ -59,7 +59,7 @@ function entryRow(unit, year, entry) {
   // A saved entry always has an id. Its type makes the id optional only because a request may leave it out.
   const { id = null, template_id, title, kind, from, to, held, planned } = entry;
   if (entry.dropped) {
-    const restore = () => setDropped(unit, entry.annualPlan, entry, false);
+    const restore = () => setDropped(unit, entry, false);
     return { title, trailing: button(t("annual_plan.restore"), restore, { variant: "tertiary", ariaContext: title }) };
   }
   // An entry without a `unit_kind` is for every level, such as both districts and branches.

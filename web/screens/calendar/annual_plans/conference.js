@@ -5,7 +5,7 @@ import { get, getAll, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { planActivity } from "../../../features/activities/activity_form.js";
 import { kindWith, venueOf } from "../../../features/activities/details.js";
-import { hoursOf, TimeFields } from "../../../features/activities/times.js";
+import { hoursOf } from "../../../features/activities/times.js";
 import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -67,7 +67,7 @@ function renderNoConference(unit, year) {
     title: `${programme.activity_kinds[kind]?.name[programme.languages[0]]} ${year}`,
     from: `${year}-01-01`,
   };
-  const plan = () => planActivity(unit, preset, new TimeFields(hours));
+  const plan = () => planActivity(unit, preset, hours);
   return card(
     {},
     emptyState(t("conference.none", { year }), button(t("conference.plan"), plan, { variant: "primary" })),

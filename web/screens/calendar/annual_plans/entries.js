@@ -58,7 +58,6 @@ export function renderMonths(entry, year) {
 export function renderEntryFields(fields, annualPlan, { title, from, to }) {
   const name = {
     value: title,
-    maxLength: 200,
     errorMessage: t("activities.impersonal"),
     isOptional: title === undefined,
   };

@@ -9,16 +9,17 @@
  * with, until the owner moves it to the latest.
  */
 
-/** @import { Fields } from "../../../ui/fields.js" */
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
 import { get, getAll, patch, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
-import { diffValues, openFormDialog } from "../../../ui/form.js";
+import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
+import { withFinalNotice } from "../../../ui/submission.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { entryValues, renderEntryFields } from "./entries.js";
@@ -59,27 +60,35 @@ function templateField(fields, templates) {
  * @param {number} year
  */
 export function addEntry(annualPlan, year) {
-  const id = newId();
   const templates = createStaticResource(() => getAll("/campaign/templates", { query: { unit: annualPlan.unit } }));
   const levels = LEVELS.map((value) => ({ value, label: t(`annual_plan.for.${value}`) }));
+  /** @param {Values} values */
+  function readEntry(values) {
+    const template_id = values.text("template_id");
+    const templateTitle = templates.value?.find(({ id }) => id === template_id)?.title ?? "";
+    const unit_kind = LEVELS.find((level) => level === values.text("unit_kind")) ?? null;
+    return { ...entryValues(values), title: values.text("title") || templateTitle, template_id, unit_kind };
+  }
+  const plan_id = annualPlan.id ?? "";
   return openFormDialog({
     title: t("annual_plan.add"),
+    limits: limits.EntryRequest,
     fields: (fields) => html`
       ${renderResource(templates, (all) => templateField(fields, all))}
       ${renderEntryFields(fields, annualPlan, { from: `${year}-01-01`, to: `${year}-12-31` })}
       ${fields.choices("unit_kind", t("annual_plan.for"), levels, { value: "branch" })}`,
     async save(values) {
-      const template = templates.value?.find((candidate) => candidate.id === values.text("template_id"));
-      if (!template) throw new ValidationError({ template_id: t("form.choose") });
-      const unit_kind = LEVELS.find((level) => level === values.text("unit_kind")) ?? null;
-      const title = values.text("title") || template.title;
+      if (!values.text("template_id")) throw new ValidationError({ template_id: t("form.choose") });
       const units = [annualPlan.unit]; // The form always addresses the owner's whole area.
-      const body = { ...entryValues(values), id, title, template_id: template.id, units, unit_kind };
-      const entry = await post("/campaign/annual-plans/{plan_id}/entries", {
-        path: { plan_id: annualPlan.id ?? "" },
-        body,
-      });
+      const body = { id: values.id, ...readEntry(values), units };
+      const entry = await post("/campaign/annual-plans/{plan_id}/entries", { path: { plan_id }, body });
       return { successMessage: t("annual_plan.added"), undo: () => patchEntry(entry, { withdrawn: true }) };
+    },
+    async change(values, first) {
+      const { template_id, unit_kind, ...changes } = values.diff(readEntry).changes;
+      if (template_id || unit_kind) return withFinalNotice(first);
+      await patchEntry({ plan_id, id: values.id }, changes);
+      return first;
     },
   });
 }
@@ -107,22 +116,26 @@ function renderTemplateVersion(fields, template, entryVersion) {
  * @param {Entry} entry
  */
 export function changeEntry(annualPlan, entry) {
-  const { title, from, to, template_id } = entry;
+  const { template_id } = entry;
   const version = entry.template_version ?? 1;
   const template = createStaticResource(() =>
     get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }),
   );
   return openFormDialog({
     title: t("annual_plan.change"),
+    limits: limits.EntryChange,
     fields: (fields) => html`
       ${renderEntryFields(fields, annualPlan, entry)}
       ${renderResource(template, (loaded) => renderTemplateVersion(fields, loaded, version))}`,
-    async save(values) {
-      const newerVersion = values.isChecked("template_version") ? template.value?.latest : undefined;
-      const { changes, earlier } = diffValues(
-        { title, from, to, template_version: version },
-        { ...entryValues(values), template_version: newerVersion || version },
-      );
+    async change(values) {
+      const { changes, earlier } = values.diff(entryValues);
+      // The box is ticked from the start, so it is a change even if the officer has not touched it.
+      if (values.get("template_version") !== undefined) {
+        Object.assign(changes, {
+          template_version: values.isChecked("template_version") ? template.value?.latest : version,
+        });
+        Object.assign(earlier, { template_version: version });
+      }
       await patchEntry(entry, changes);
       return { successMessage: t("annual_plan.changed"), undo: () => patchEntry(entry, earlier) };
     },

@@ -10,27 +10,25 @@
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 import { post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { FIRST_KIND, kinds } from "../../../features/activities/details.js";
 import { TRANSLATION_MARKER } from "../../../features/activities/material.js";
 import { compareTexts, today } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
-import { navigateWithToast } from "../../../ui/mutation.js";
+import { withFinalNotice } from "../../../ui/submission.js";
 import { buildUrl } from "../../../ui/url.js";
 import { gradeChoices } from "../outcomes.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["TemplateWhole"]} Template */
 
-const MAX_TITLE_LENGTH = 200;
-
 /**
  * @param {Fields} fields
  * @param {Partial<Template>} template
  */
 function renderContentFields(fields, { title, material, links = [] }) {
-  const titleOptions = { value: title, maxLength: MAX_TITLE_LENGTH, errorMessage: t("activities.impersonal") };
+  const titleOptions = { value: title, errorMessage: t("activities.impersonal") };
   // Material can end with translations, each after a line such as "[en]". Only this form shows those lines, so a hint
   // explains them.
   const hasTranslations = TRANSLATION_MARKER.test(material ?? "");
@@ -39,7 +37,6 @@ function renderContentFields(fields, { title, material, links = [] }) {
     hint: hasTranslations ? t("activities.template.translated") : undefined,
     isOptional: true,
     rows: 10,
-    maxLength: 20_000,
     errorMessage: t("activities.impersonal"),
   };
   const linksOptions = {
@@ -63,7 +60,7 @@ function renderContentFields(fields, { title, material, links = [] }) {
 function parseLink(line) {
   const words = line.trim().split(/\s+/);
   const url = words.pop() ?? "";
-  const title = words.join(" ") || url.slice(0, MAX_TITLE_LENGTH);
+  const title = words.join(" ") || url.slice(0, limits.LinkToMaterial.title.maxLength);
   return { title, url };
 }
 
@@ -90,40 +87,42 @@ function renderKindField(fields) {
  * @param {string} unit The code of the unit that will own the template.
  */
 export function addTemplate(unit) {
-  const id = newId(); // Made once, so that submitting the form again cannot create a second template.
   return openFormDialog({
     title: t("activities.template.new"),
-    fields(fields) {
-      const kindField = renderKindField(fields);
-      return html`${renderContentFields(fields, {})}${kindField}`;
-    },
+    limits: limits.TemplateRequest,
+    fields: (fields) => html`${renderContentFields(fields, {})}${renderKindField(fields)}`,
     async save(values) {
-      const body = { id, unit, kind: values.optional("kind"), ...readContent(values) };
-      await post("/campaign/templates", { body });
-      await navigateWithToast(buildUrl(`/activities/templates/${id}`), t("activities.template.saved"));
+      const { id } = values;
+      await post("/campaign/templates", { body: { id, unit, kind: values.optional("kind"), ...readContent(values) } });
+      return { successMessage: t("activities.template.saved"), goTo: buildUrl(`/activities/templates/${id}`) };
+    },
+    async change(values, first) {
+      const { changes } = values.diff((all) => ({ kind: all.get("kind"), ...readContent(all) }));
+      if ("kind" in changes) return withFinalNotice(first);
+      await addVersion(values.id, changes);
+      return first;
     },
   });
 }
 
 /**
- * @param {Template} template
- * @param {Campaign["VersionRequest"]} body Without an `id`, the server makes one.
+ * @param {string} template_id
+ * @param {Campaign["VersionChange"]} body What differs from the latest version.
  */
-const addVersion = (template, body) =>
-  post("/campaign/templates/{template_id}/versions", { path: { template_id: template.id }, body });
+const addVersion = (template_id, body) =>
+  post("/campaign/templates/{template_id}/versions", { path: { template_id }, body });
 
 /** @param {Template} template */
 export function changeTemplate(template) {
-  const versionId = newId(); // Made once, so that submitting the form again cannot add a second version.
-  const { title, material = null, links = [] } = template;
   return openFormDialog({
     title: t("activities.template.change"),
+    limits: limits.VersionChange,
     fields: (fields) => renderContentFields(fields, template),
-    async save(values) {
-      await addVersion(template, { id: versionId, ...readContent(values) });
+    async change(values) {
+      const { changes, earlier } = values.diff(readContent);
+      await addVersion(template.id, changes);
       // Versions are never deleted, so the undo adds yet another, with the earlier content.
-      const undo = () => addVersion(template, { title, material, links });
-      return { successMessage: t("activities.template.saved"), undo };
+      return { successMessage: t("activities.template.saved"), undo: () => addVersion(template.id, earlier) };
     },
   });
 }
@@ -133,9 +132,10 @@ export function changeTemplate(template) {
  * @param {string} unit The code of the unit that has tried the template.
  */
 export function reviewTemplate({ id }, unit) {
-  const adviceOptions = { isOptional: true, maxLength: 2000, errorMessage: t("activities.impersonal") };
+  const adviceOptions = { isOptional: true, errorMessage: t("activities.impersonal") };
   return openFormDialog({
     title: t("activities.template.review"),
+    limits: limits.ReviewRequest,
     fields(fields) {
       const dayOptions = { type: "date", value: today(), min: "2015-01-01", max: today() };
       return html`
@@ -144,7 +144,7 @@ export function reviewTemplate({ id }, unit) {
       ${fields.input("tried_on", t("activities.template.tried_on"), dayOptions)}
       ${fields.textarea("text", t("activities.template.advice"), adviceOptions)}`;
     },
-    async save(values) {
+    async change(values) {
       const body = {
         unit,
         grade: values.number("grade"),

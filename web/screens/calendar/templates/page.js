@@ -2,6 +2,7 @@
 
 /** @import { Screen } from "../../../types.js" */
 import { getAll, post } from "../../../api/client.js";
+import { limits } from "../../../api/limits/campaign.js";
 import { planFromTemplate } from "../../../features/activities/activity_form.js";
 import { kindOf } from "../../../features/activities/details.js";
 import { USAGE_COLUMNS } from "../../../features/activities/template_usage.js";
@@ -31,7 +32,7 @@ const slugOf = (label) =>
   ).join("_");
 
 function addKind() {
-  const options = { maxLength: 40, apiNames: ["word"], hint: t("activities.kind_about") };
+  const options = { ...limits.ActivityKindRequest.word, apiNames: ["word"], hint: t("activities.kind_about") };
   return openFormDialog({
     title: t("activities.new_kind"),
     fields: (fields) => fields.input("label", t("activities.template.name"), options),

@@ -40,8 +40,6 @@ export default {
   "activities.add_first": "Search by name to tick the members who came. Next time they are already listed.",
   "activities.add_member": "Add a member",
   "activities.all_years": "All years",
-  "activities.already_reported":
-    "Somebody else has already reported the activity, so nothing changed. You can correct the attendance on its page.",
   "activities.attendees": "{count} came",
   "activities.audience": "Open to",
   "activities.calendar": "Show in your calendar app",
@@ -50,6 +48,8 @@ export default {
   "activities.calendar_address": "Address from {time}",
   "activities.calendar_create": "Create an address",
   "activities.calendar_created": "The address was created.",
+  "activities.calendar_lost":
+    "The address was created, but its answer was lost and it cannot be shown again. Press Undo, and create a new one.",
   "activities.calendar_once": "The address is shown only now. Everybody who has it can read the calendar.",
   "activities.calendar_revoke": "Turn off the address",
   "activities.calendar_revoke_about": "Calendars that use the address stop updating. It cannot be turned on again.",

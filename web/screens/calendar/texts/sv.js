@@ -43,8 +43,6 @@ export default {
   "activities.add_first": "Sök på namn för att bocka av de medlemmar som kom. Nästa gång står de redan i listan.",
   "activities.add_member": "Lägg till en medlem",
   "activities.all_years": "Alla år",
-  "activities.already_reported":
-    "Någon annan har redan rapporterat mötet, så inget ändrades. Närvaron kan rättas på mötets sida.",
   "activities.attendees": "{count} kom",
   "activities.audience": "Öppet för",
   "activities.calendar": "Visa i ditt kalenderprogram",
@@ -53,6 +51,8 @@ export default {
   "activities.calendar_address": "Adress från {time}",
   "activities.calendar_create": "Skapa en adress",
   "activities.calendar_created": "Adressen är skapad.",
+  "activities.calendar_lost":
+    "Adressen skapades, men svaret kom bort och den kan inte visas igen. Tryck på Ångra och skapa en ny.",
   "activities.calendar_once": "Adressen visas bara nu. Alla som har den kan läsa kalendern.",
   "activities.calendar_revoke": "Stäng av adressen",
   "activities.calendar_revoke_about":

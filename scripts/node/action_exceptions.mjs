@@ -8,6 +8,9 @@ export const MAY_WRITE_TWICE = {
 
 /** The places whose writes belong to no action. */
 export const NO_ACTION = {
+  "api/passkeys:signInWithPasskey": "A challenge can be signed only once, so a second attempt begins with a new one.",
+  "demo/roles:signIn": "As the sign-in page.",
+  "screens/sign_in/": "A lost response loses the session's cookie too, so the person must prove anew who she is.",
   "canvass/deliveries:": "The phone's stored queue repeats each report until it is answered.",
   "canvass/link:fetchLink": "It only reads. The phone's pages are too small to load the client that has `lookUp`.",
   "screens/volunteer/area:": "The phone keeps its request for an area, and its area, until the server has answered.",

@@ -6,10 +6,10 @@ import pytest
 
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.factories import Respondent
-from tests.support.answer_links import panel_tokens
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press, press_action
 from tests.web.menus import choose_more
+from tests.web.steps.mailbox import mailed_path
 from tests.web.steps.member_voice import answer_path
 from tests.web.steps.members import create
 
@@ -29,6 +29,11 @@ def plan_open(system, **details):
     return plan(system, **period, **(details or {"options": ["Ja", "Nej"]}))
 
 
+def plan_wave(system):
+    days = {"opens_on": str(today()), "closes_on": str(today() + timedelta(days=7))}
+    return create(system, "membership", "/panel/waves", {"name": "Våren", **days})
+
+
 @pytest.fixture
 def draft(page, embedded):
     sign_in(page, embedded)
@@ -45,8 +50,7 @@ def consultation(page, embedded):
 @pytest.fixture
 def wave(page, embedded):
     sign_in(page, embedded, unit="SE")
-    days = {"opens_on": str(today()), "closes_on": str(today() + timedelta(days=7))}
-    return create(embedded, "membership", "/panel/waves", {"name": "Våren", **days})
+    return plan_wave(embedded)
 
 
 def choose_beside_turnout(page, label):
@@ -67,7 +71,11 @@ def test_new_consultation(trial, page, embedded, kind, button):
         page.get_by_label(kind).check()
         field(page, "Fråga").fill("Fler bussar?")
 
-    trial("/consultations", fill, button, lambda: field(page, "Fråga").fill("Fler tåg?"))
+    def edit():
+        field(page, "Fråga").fill("Fler tåg?")
+
+    history = {"campaign.consultation.edited_on": "Only a draft that has been edited has it."}
+    trial("/consultations", fill, button, edit, history=history)
 
 
 @pytest.mark.action(f"{DRAFT}:openStatementForm:save")
@@ -221,9 +229,11 @@ def test_closed_wave(trial, page, wave):
 
 
 @pytest.mark.action("screens/public/answer/panel:createPanelView:save")
-def test_panel_answer(trial, page, embedded, wave):
+def test_panel_answer(trial, page, embedded):
+    member = sign_in(page, embedded, "member")
+    wave = plan_wave(embedded)
     create(embedded, "membership", f"/panel/waves/{wave}/invitations", {"seed": 1, "size": 1})
-    [token] = panel_tokens(embedded.running["membership"], wave).values()
+    embedded.settle()
 
     def fill():
         page.get_by_label("Nej", exact=True).check()
@@ -233,4 +243,4 @@ def test_panel_answer(trial, page, embedded, wave):
     def edit():
         page.get_by_label("2", exact=True).first.check()
 
-    trial(f"/svara#p={token}", fill, "Skicka", edit)
+    trial(mailed_path(embedded, member.email, "/svara#p="), fill, "Skicka", edit)

@@ -174,3 +174,13 @@ def test_joined_canvass(trial, embedded, member):
     link = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=2))}
     create(embedded, "access", "/canvass-links", link)
     trial("/me/help", None, "Var med")
+
+
+@pytest.mark.action(f"{ME}/introduction:renderEnding.finish:button")
+def test_completed_introduction(trial, page, member):
+    trial("/me/introduction", None, page.locator(".main-action button"))
+
+
+@pytest.mark.action("shell/account:renderSignOutButton.onClick:button")
+def test_signing_out(trial, member):
+    trial("/me", None, "Logga ut")

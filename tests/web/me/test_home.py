@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import Member, ok
@@ -73,13 +73,8 @@ def test_home_fits_on_one_phone_screen_with_readable_text(page: Page, embedded: 
     check_accessibility(page)
 
 
-def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedded: System) -> None:
-    def lose_response(route: Route) -> None:
-        route.fetch()
-        route.abort()
-
+def test_report_counts_and_can_be_undone(page: Page, embedded: System) -> None:
     unit = unused_branch()
-    dialog = page.get_by_role("dialog")
     sign_in(page, embedded, "member", unit)
     embedded.settle()
     report_from_home(page)
@@ -87,32 +82,6 @@ def test_report_counts_once_despite_retries_and_can_be_undone(page: Page, embedd
     press(page, "Ångra")
     expect_toast(page, "Ångrat")
     assert conversations_on_board(embedded, unit) == 0
-
-    page.route("**/campaign/me/conversations", lose_response)
-    press(page, "Jag har haft ett samtal")
-    press(dialog, "Räkna det")
-    expect(dialog.locator(".ds-error-summary")).to_be_visible()
-    expect(page.get_by_text("Ditt samtal räknas för")).to_have_count(0)
-    page.unroute("**/campaign/me/conversations")
-    press(dialog, "Avbryt")
-    press(page, "Jag har haft ett samtal")
-    dialog.get_by_role("button", name="Räkna det").dblclick()
-    expect_toast(page, "Ditt samtal räknas för")
-    assert conversations_on_board(embedded, unit) == 1
-
-    # The previous report is undone between the two attempts.
-    page.route("**/campaign/me/conversations", lose_response)
-    press(page, "Jag har haft ett samtal")
-    press(dialog, "Räkna det")
-    expect(dialog.locator(".ds-error-summary")).to_be_visible()
-    page.unroute("**/campaign/me/conversations")
-    press(dialog, "Avbryt")
-    press(page, "Ångra")
-    expect_toast(page, "Ångrat")
-    press(page, "Jag har haft ett samtal")
-    press(dialog, "Räkna det")
-    expect_toast(page, "Ditt samtal räknas för")
-    assert conversations_on_board(embedded, unit) == 1
 
 
 def test_loyal_member_is_not_greeted_as_a_newcomer(page: Page, embedded: System) -> None:

@@ -14,6 +14,7 @@ ALWAYS = {
     "*.attempt": "A rate limit counts requests, also repeated ones.",
     "membership.access_log": "The page reads again after a failure, and each reading is logged.",
     "membership.unchecked_reading": "As the access log.",
+    "membership.panel_draw.seed": "It is a random number, which serves as the request's id.",
     "access.person_session.active_at": "Any request of the page prolongs the session.",
     "access.challenge": "The page asks for one before it knows whether it is needed.",
     "metrics.scoreboard_version": "It counts batches of events, whose sizes vary.",

@@ -55,7 +55,7 @@ if (earlierRequest && earlierRequest.until < Date.now()) forgetRequest();
  * The server removes those.
  */
 export const renderEmailField = (value = "") => html`<label for="email">${t("code.email")}</label>
-  <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
+  <input id="email" name="email" required inputmode="email" autocomplete="email" autocapitalize="none"
     spellcheck="false" value=${value}>`;
 
 /**

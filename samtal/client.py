@@ -138,6 +138,9 @@ class Client:
     def put(self, service: str, path: str, body: Any) -> Json:
         return self.call(service, "PUT", path, body)
 
+    def patch(self, service: str, path: str, body: Any) -> Json:
+        return self.call(service, "PATCH", path, body)
+
     def pages(self, service: str, path: str, **params: Any) -> Iterator[Json]:
         """Yield every item of a paginated list, fetching one page at a time."""
         cursor = None

@@ -77,7 +77,7 @@ def _end_first_day(unit: str) -> Request:
 def _name_party(client: Client) -> None:
     settings = client.get("access", "/organisation")
     if settings["name"] is None:
-        client.put("access", "/organisation", {**settings, "name": PARTY_NAME, "colour": COLOUR})
+        client.patch("access", "/organisation", {"name": PARTY_NAME, "colour": COLOUR})
 
 
 def _set_contact_addresses(plan: Plan, client: Client) -> None:
@@ -98,13 +98,13 @@ def _set_fee(client: Client) -> None:
     rule = client.get("membership", "/joining/rule")
     if rule["fee_text"] is None:
         fee = {"fee_text": FEE_TEXT, "payment_url": "https://example.org/betala"}
-        client.put("membership", "/joining/rule", rule | fee)
+        client.patch("membership", "/joining/rule", fee)
 
 
 def _review_notice(client: Client) -> None:
     if not client.get("membership", "/privacy-notice")["is_reviewed"]:
         draft = client.get("membership", "/privacy-notice/source")["draft"]
-        client.put("membership", "/privacy-notice/source", {"texts": draft})
+        client.patch("membership", "/privacy-notice/source", {"texts": draft})
 
 
 def commitments(plan: Plan) -> Iterator[StoryEvent]:

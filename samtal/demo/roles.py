@@ -186,7 +186,7 @@ def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[StoryEven
         consent = {"tasks": True, "offices": True, "consent_at": f"{plan.day(-20)}T08:00:00Z"}
         for member in staying[-WILLING:] if branch.is_demo else staying[-1:]:
             path = f"/members/{member.id}/willingness"
-            requests.append(Request("membership", path, consent, "PUT"))
+            requests.append(Request("membership", path, consent, "PATCH"))
         in_unions = [member for member in staying if member.person["union"] and branch.is_demo]
         for member in in_unions[:UNION_CONTACTS]:
             path = f"/members/{member.id}/union-contact"

@@ -53,13 +53,14 @@ def _request_schema_names(openapi: dict[str, Any]) -> set[str]:
 
 
 def _limits_of(schema: Schema) -> dict[str, Any]:
-    """Return a field's limits. Those of a list's items are under `items`."""
+    """Return a field's limits. Those of a list's items, or a map's values, are under `items`."""
     limits = {}
     for variant in _variants(schema):
         for keyword, option in OPTION_BY_KEYWORD.items():
             if keyword in variant:
                 limits[option] = variant[keyword]
-        if item_limits := "items" in variant and _limits_of(variant["items"]):
+        item = variant.get("items") or variant.get("additionalProperties")
+        if item_limits := isinstance(item, dict) and _limits_of(item):
             limits["items"] = item_limits
     return limits
 

@@ -28,7 +28,7 @@ def ask(caller: Member, request: str, body: Any = None) -> Any:
 def agree(member: Member, *, offices: bool) -> None:
     consent = {"tasks": True, "offices": offices, "consent_at": "2024-01-01T10:00:00Z"}
     path = f"/members/{member.member_id}/willingness"
-    ok(member.system.call("PUT", "membership", path, consent))
+    ok(member.system.call("PATCH", "membership", path, consent))
 
 
 def test_treasurer_records_a_fee_but_changes_and_reads_no_details(officer: Officers) -> None:

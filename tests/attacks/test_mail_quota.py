@@ -195,7 +195,7 @@ def test_newcomer_is_welcomed_while_a_mailing_waits_for_the_quota(system: System
 
 
 def test_mail_about_a_declined_application_counts_as_a_visitors(system: System) -> None:
-    ok(system.call("PUT", "membership", "/joining/rule", {"needs_approval": True}))
+    ok(system.call("PATCH", "membership", "/joining/rule", {"needs_approval": True}))
     apply_to_join(system, Device(system), f"{uuid4().hex}@example.se")
     [application] = ok(system.call("GET", "membership", f"/applications?unit={BRANCH}"))["items"]
 

@@ -72,7 +72,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
         ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
         ("PUT", "union-contact", {"agreed": True}),
         (
-            "PUT",
+            "PATCH",
             "willingness",
             {"tasks": True, "offices": True, "consent_at": clock.rfc3339(clock.now())},
         ),

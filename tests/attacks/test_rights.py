@@ -134,7 +134,7 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif str(op) in ("access GET /holders", "access POST /invitations"):
             # An invitation hands over a role, so it takes the same right as appointing.
             assert op.scope == "membership:appoint"
-        elif op.path.endswith(("/week/steps", "/take-down", "/messages/{message_id}/confirm")):
+        elif op.path.endswith(("/week/steps", "/take-down", "/messages/confirm")):
             # Only a chair skips a step, takes a text down or confirms a paused order.
             assert op.scope == "membership:appoint"
         elif op.path.startswith("/week"):

@@ -75,7 +75,7 @@ def test_unattended_session_cannot_end_move_or_change_settings(branch: Branch) -
         ("POST", f"{branch.path}/leave", DEPARTURE),
         ("POST", f"{branch.path}/transfer", {"unit": club, "on": TODAY}),
         ("POST", f"{branch.path}/correct", {"unit": club}),
-        ("PUT", "/joining/rule", branch.api.get("/joining/rule")),
+        ("PATCH", "/joining/rule", branch.api.get("/joining/rule")),
     ):
         assert "confirmation_needed" in branch.api.send(method, path, body, stale).text, path
     correction = {"unit": branch.unit, "joined_on": "2024-05-07"}

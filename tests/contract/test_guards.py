@@ -28,7 +28,7 @@ EXCEPTIONS: dict[Guards, str] = {
     Guards(needs_recent_passkey=True, change_log_retention="short"): (
         # The audit log has a lasting entry of its own.
         "change_connection create_connection end_lapses invite_again invite_first_chair "
-        "record_board replace_connection_secret revoke_connection undo_ended_lapses "
+        "record_board replace_connection_secret replace_holder revoke_connection undo_ended_lapses "
     ),
     Guards(needs_recent_passkey=False, change_log_retention="long"): (
         # The method asks for the passkey if it moves members or changes a departure.

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
-from infra.core.errors import NotFound
+from infra.core.errors import Invalid, NotFound
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.programme.tree import Tree
@@ -33,6 +33,7 @@ from services.membership.register.departure_undo import VoidDeparturesRequest
 from services.membership.register.departures import DepartureRequest, DeparturesRequest
 from services.membership.register.joining_by_phone import JoinAfterCallRequest
 from services.membership.register.moves import TransferRequest
+from services.membership.roles.successions import SuccessionRequest
 from services.membership.service import MembershipService
 from tests.membership.factories.members import JOINED, seed_member
 
@@ -41,6 +42,9 @@ ASK = ReplacingAskRequest(asked_on=JOINED, by="1", answer="joined")
 JOINING = JoinAfterCallRequest(prospect_id=ID, ask=ASK, name="Pia Prov")
 DEPARTURES = DeparturesRequest(member_ids=[ID], left_on=JOINED, reason="unpaid")
 VOID_DEPARTURES = VoidDeparturesRequest(member_ids=[ID], left_on=JOINED)
+SUCCESSION = SuccessionRequest(
+    member_id=ID, unit="SE", role="chair", started_on=JOINED, replaces=ID
+)
 DEPARTURE = DepartureRequest(left_on=JOINED, reason="unpaid")
 TRANSFER = TransferRequest(unit="1281", on=JOINED)
 PATCH = RevisedMemberPatch(paid_until=JOINED)
@@ -58,6 +62,7 @@ PATCH = RevisedMemberPatch(paid_until=JOINED)
         ("discard_interest", [DiscardRequest(prospect_ids=[ID])], ["Prospect"]),
         ("end_memberships", [DEPARTURES], ["Member"]),
         ("void_departures", [VOID_DEPARTURES], ["tree", "Member"]),
+        ("replace_holder", [SUCCESSION], ["tree", "Member", "HeldRole"]),
     ],
 )
 def test_route_locks_tree_then_identities_then_row(
@@ -67,7 +72,8 @@ def test_route_locks_tree_then_identities_then_row(
     arguments: list[object],
     expected: list[str],
 ) -> None:
-    with pytest.raises(NotFound), service_noting_locks(database, monkeypatch) as (service, locks):
+    refused = pytest.raises((NotFound, Invalid))
+    with refused, service_noting_locks(database, monkeypatch) as (service, locks):
         getattr(service, route)(*arguments)
 
     assert locks == expected

@@ -70,7 +70,7 @@ export const isShareLinkUser = (session) => session.method === null;
 const isSignedOut = (error) => isTokenRefusal(error, "unauthorized");
 
 /** @param {string} code */
-export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code } });
+export const getUnit = (code) => get("/access/unit-tree/{code}", { path: { code }, query: {} });
 
 /** Moves a share link's token from the URL to the tab's storage, so that it is not copied with the URL. */
 function storeLinkToken() {

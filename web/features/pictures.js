@@ -1,5 +1,6 @@
 /** The card on which an officer uploads, replaces and removes the picture of a unit, an activity or a petition. */
 
+import { limits } from "../api/limits/membership.js";
 import { t } from "../texts/app/index.js";
 /** @import { Content, IconName } from "../types.js" */
 import { coverUrl } from "../ui/cover_url.js";
@@ -22,7 +23,6 @@ import { confirmAndMutate } from "../ui/mutation.js";
 
 const MAX_LOSSLESS_LENGTH = 1_000_000;
 const MAX_SIDE_PIXELS = 2400;
-const MAX_ENCODED_LENGTH = 4_000_000;
 
 /**
  * Returns a data URL of the picture as the browser shows it, in a size that the service accepts.
@@ -61,7 +61,8 @@ const readAsUrl = (file) =>
 async function encode(file) {
   const url = await (file.type === "image/svg+xml" ? readAsUrl(file) : redrawPicture(file)).catch(() => "");
   const [, encoded] = url.split(",");
-  if (!encoded || encoded.length > MAX_ENCODED_LENGTH) throw new ValidationError({ image: t("picture.invalid") });
+  if (!encoded || encoded.length > limits.PictureRequest.image.maxLength)
+    throw new ValidationError({ image: t("picture.invalid") });
   return encoded;
 }
 
@@ -72,11 +73,12 @@ function openPictureForm({ picture, store }) {
     title: t(picture ? "picture.change" : "picture.upload"),
     fields: (fields) => html`
       ${fields.input("image", t("picture.file"), { ...fileOptions, hint: t("picture.file_hint"), errorMessage: t("picture.invalid") })}
-      ${fields.input("alt", t("picture.alt"), { value: picture?.alt, maxLength: 200, hint: t("picture.alt_hint") })}`,
-    save: async (values) => {
-      const chosen = values.get("image");
+      ${fields.input("alt", t("picture.alt"), { ...limits.PictureRequest.alt, value: picture?.alt, hint: t("picture.alt_hint") })}`,
+    change: async (values) => {
+      const { changes } = values.diff((from) => ({ file: from.get("image"), alt: from.text("alt") }));
+      if (!Object.keys(changes).length) return undefined;
       // Without a new file, only the alt text changes.
-      const image = chosen ? await encode(chosen) : null;
+      const image = changes.file ? await encode(changes.file) : null;
       await store({ alt: values.text("alt"), image });
       return { successMessage: t("picture.saved") };
     },

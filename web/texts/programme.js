@@ -27,6 +27,7 @@
  * @property {number} minimum_age The age from which people can join by themselves.
  * @property {string[]} countries The codes of the countries in which a member can live.
  * @property {string[]} guides Their keys.
+ * @property {string[]} roles_with_contact_details The roles that show some members' contact details.
  * @property {boolean} has_map
  * @property {string[]} removed What is left of a text that was taken down, in each language.
  * @property {({source: string, years: number[]} & Record<"code" | "name" | "eligible" | "voted" | "valid" | "party" | "category" | "votes", string[]>) | null} elections

@@ -63,10 +63,10 @@ export class Form {
     return this.#state.snapshot();
   }
 
-  /** Lets the form close without a question, when another of its buttons has settled the matter. */
+  /** Lets the fields show what is stored, and the form close without a question, when another button has settled it. */
   discardEdits() {
     this.#state.discardEdits();
-    rerender();
+    this.#clearErrors();
   }
 
   /**

@@ -38,5 +38,15 @@ SCOPES_OF_ROLES = {
 }
 
 
+CONTACT_DETAILS_SCOPES = frozenset(
+    {"membership:personal", "membership:contacts", "membership:union", "membership:nominations"}
+)
+"""The scopes that show the contact details of all members, or of some."""
+
+
 def scopes_of_roles(roles: Iterable[str]) -> set[str]:
     return {scope for role in roles for scope in SCOPES_OF_ROLES.get(role, ())}
+
+
+def sees_contact_details(role: str) -> bool:
+    return not CONTACT_DETAILS_SCOPES.isdisjoint(scopes_of_roles([role]))

@@ -17,6 +17,7 @@ from infra.transport.http import RawResponse
 from infra.validation.schema import EmptyRequest, from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection
+from services.access.connections.new_secrets import client_secret
 from services.access.connections.schemas import ConnectionResponse
 from services.access.dependencies import AccessBase
 from services.access.members import owners
@@ -43,8 +44,9 @@ class ConnectionEntrypoints(AccessBase):
         """
         check_open_unit(tree, body.unit, KINDS)
         self.require_current_roles()
+        secret = client_secret(self.settings.secrets, self.caller, body.name, body.secret_id)
         with self.database.transaction() as session:
-            created = use_cases.create_connection(session, self.caller, body)
+            created = use_cases.create_connection(session, self.caller, body, secret)
         described = _describe(tree, created.connection)
         shown = None if body.secret else created.secret
         response = from_attributes(schemas.NewConnection, described, secret=shown)
@@ -72,14 +74,17 @@ class ConnectionEntrypoints(AccessBase):
         return _describe(tree, connection)
 
     @http("POST", "/connections/<name>/secret", "access:settings", change_log_retention="short")
-    def replace_connection_secret(self, name: str, body: EmptyRequest) -> schemas.ConnectionSecret:
+    def replace_connection_secret(
+        self, name: str, body: schemas.NewSecretRequest
+    ) -> schemas.ConnectionSecret:
         """Replace a connection's client secret and revoke its tokens. Needs recent authentication.
 
         The caller becomes the connection's owner, which lifts a suspension.
         """
         self.require_current_roles()
+        secret = client_secret(self.settings.secrets, self.caller, name, body.id)
         with self.database.transaction() as session:
-            secret = use_cases.replace_secret(session, self.caller, name)
+            use_cases.replace_secret(session, self.caller, name, secret)
         return schemas.ConnectionSecret(secret=secret)
 
     @http("DELETE", "/connections/<name>", "access:settings", change_log_retention="short")

@@ -37,15 +37,25 @@ class ConnectionRequest:
     """The client secret, which only the operator's commands may supply. Samtal generates one."""
     events: EventTypes = field(default_factory=list)
     """The event types that the system may read. Ignored unless `scopes` has `events:read`."""
+    secret_id: UUID | None = None
+    """A random id. If the same caller repeats the request with it, they get the same secret."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionPatch:
     scopes: Scopes | None = None
+    earlier_scopes: Scopes | None = None
+    """The list that the user edited. With it, only the added and removed `scopes` change."""
     unit: UnitCode | None = None
     secret: Secret | None = None
     """A new client secret, which only the operator's commands may supply."""
     events: EventTypes | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewSecretRequest:
+    id: UUID | None = None
+    """A random id. If the same caller repeats the request with it, they get the same secret."""
 
 
 @dataclass(frozen=True, kw_only=True)

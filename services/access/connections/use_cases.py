@@ -13,12 +13,13 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden, NotFound, invalid
 from infra.database import AdvisoryLock, advisory_lock
+from infra.domain.list_edits import merge_list_edit
 from infra.domain.organisation.roles import LEADERS
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.security.link_tokens import digest, new_token
+from infra.security.link_tokens import digest
 from infra.security.scopes import OPERATOR_SCOPES
 from services.access.connections.models import (
     Change,
@@ -64,15 +65,15 @@ def list_chair_ids(session: Session) -> list[UUID]:
 
 
 def create_connection(
-    session: Session, caller: Caller, request: ConnectionRequest
+    session: Session, caller: Caller, request: ConnectionRequest, new_secret: str
 ) -> CreatedConnection:
-    """Register another system as an API client.
+    """Register another system as an API client, with `new_secret` unless the request supplies one.
 
-    A request can be repeated only if it supplies the secret. Otherwise the name is in use.
+    A request is a repetition only if its secret is the same too. Otherwise the name is in use.
     """
     lock_and_authorise(session, caller, request.scopes)
     _check_supplied_secret(caller, request.secret)
-    secret = request.secret or new_token()
+    secret = request.secret or new_secret
     values = {
         "scopes": _join(request.scopes),
         "events": _join_events(request.scopes, request.events),
@@ -94,10 +95,17 @@ def grants_more(tree: Tree, connection: Connection, request: ConnectionPatch) ->
     """Return whether a change adds a secret or any right, rather than only taking rights away."""
     return (
         request.secret is not None
-        or not set(request.scopes or ()) <= set(connection.scopes.split())
+        or not set(_scopes_after(connection, request)) <= set(connection.scopes.split())
         or not set(request.events or ()) <= set(connection.events.split())
         or not tree.within(request.unit or connection.unit, connection.unit)
     )
+
+
+def _scopes_after(connection: Connection, request: ConnectionPatch) -> list[str]:
+    stored = connection.scopes.split()
+    if request.scopes is None:
+        return stored
+    return merge_list_edit(stored, request.earlier_scopes, request.scopes)
 
 
 def change_connection(
@@ -106,7 +114,7 @@ def change_connection(
     lock_and_authorise(session, caller, request.scopes or ())
     _check_supplied_secret(caller, request.secret)
     connection = _get_changeable(session, caller, name)
-    scopes = connection.scopes if request.scopes is None else _join(request.scopes)
+    scopes = _join(_scopes_after(connection, request))
     events = connection.events.split() if request.events is None else request.events
     joined_events = _join_events(scopes.split(), events)
     unit = request.unit or connection.unit
@@ -120,12 +128,12 @@ def change_connection(
     return connection
 
 
-def replace_secret(session: Session, caller: Caller, name: str) -> str:
-    """Give a connection a new client secret, and return it. The caller becomes the owner."""
+def replace_secret(session: Session, caller: Caller, name: str, secret: str) -> None:
+    """Set a connection's client secret, unless it has it already. The caller becomes the owner."""
     lock_and_authorise(session, caller, scopes=())
-    secret = new_token()
-    _set_secret(session, caller, _get_changeable(session, caller, name), secret)
-    return secret
+    connection = _get_changeable(session, caller, name)
+    if connection.secret_digest != digest(secret):
+        _set_secret(session, caller, connection, secret)
 
 
 def revoke_connection(session: Session, caller: Caller, name: str) -> None:

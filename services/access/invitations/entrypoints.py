@@ -9,13 +9,12 @@ present e-mail address without revealing it.
 from uuid import UUID, uuid4
 
 from sqlalchemy import exists, select, update
-from sqlalchemy.orm import Session
 
 from infra.contracts.sign_in import AddressOwner, Identity, SecretMessage
 from infra.core.errors import Conflict, NotFound, invalid, recheck_after_pending_events
 from infra.database.paging import Page
 from infra.domain.organisation.roles import FIRST_LEADER
-from infra.programme.tree import ROOT, Tree
+from infra.programme.tree import ROOT
 from infra.security.link_tokens import digest, new_token
 from infra.service import http, timer
 from infra.transport.http import RawResponse
@@ -34,20 +33,22 @@ from services.access.sign_in.passkeys import add_passkey
 
 class InvitationEntrypoints(AccessBase):
     @http("GET", "/holders", "membership:appoint")
-    def list_holders(
-        self, session: Session, tree: Tree, query: schemas.HoldersQuery
-    ) -> Page[schemas.Holder]:
+    def list_holders(self, query: schemas.HoldersQuery) -> Page[schemas.Holder]:
         """List the roles in a unit and the units below, and whether each holder can sign in."""
-        check_caller(session, self.caller)
-        return use_cases.list_holders(session, tree, query)
+        if query.wait:
+            self.event_wait.wait_for("membership")
+        with self.database.read_only() as session:
+            check_caller(session, self.caller)
+            return use_cases.list_holders(session, self.units.tree(session), query)
 
     @http("POST", "/invitations", "membership:appoint", change_log_retention="short")
-    def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
+    def invite_again(self, body: schemas.ResetRequest) -> schemas.InvitationResponse:
         """Reset an officer's access, and mail them a new invitation to register a passkey.
 
         The officer's passkeys, sessions and door-knocking links are revoked. The caller must be
         allowed to appoint to all the officer's roles, and needs recent authentication. The request
         is refused if another member has the same e-mail address, and so could use the invitation.
+        Repeating the request changes nothing while its invitation is unused.
         """
         self.require_current_roles()
         is_shared = self.shares_address(body.member_id)
@@ -65,10 +66,9 @@ class InvitationEntrypoints(AccessBase):
             if is_shared:
                 text = "Another member could use the invitation. Enter an address of their own."
                 raise Conflict("email_address_shared", text, {"member_id": [text]})
-            use_cases.reset_access(session, tree, body.member_id)
             sender_id = self.caller.person.member_id if self.caller.person else None
             highest_role = roles[0]
-            invitation = use_cases.invite(session, highest_role, "reset", sender_id)
+            invitation = use_cases.reset_and_invite(session, tree, highest_role, body.id, sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
     @http("POST", "/invitations/setup", "ops", change_log_retention="short")

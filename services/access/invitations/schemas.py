@@ -1,11 +1,12 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
+from infra.core.ids import new_id
 from infra.domain.organisation.held_roles import StartedData
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.validation.fields import ChoiceField, QueryBool, Text, UnitCode
+from infra.validation.fields import ChoiceField, NewId, QueryBool, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.access.invitations.models import State
 from services.access.sign_in.passkeys import PasskeyOptions, PasskeySignInRequest
@@ -16,6 +17,11 @@ RoleName = Annotated[str, ChoiceField(*OFFICER_ROLES)]
 @dataclass(frozen=True, kw_only=True)
 class InvitationRequest:
     member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResetRequest(InvitationRequest):
+    id: NewId = field(default_factory=new_id)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,6 +74,8 @@ class HoldersQuery(UnitPageQuery):
     children: QueryBool | None = None
     leaders: QueryBool | None = None
     role: Annotated[str | None, ChoiceField(*OFFICER_ROLES)] = None
+    wait: QueryBool = False
+    """Whether to wait briefly for an appointment that was saved just now."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -14,7 +14,8 @@ from uuid import UUID, uuid4
 from sqlalchemy import ColumnElement, and_, delete, exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import NotFound
+from infra.core.errors import Conflict, NotFound
+from infra.database.idempotent_create import ID_IN_USE
 from infra.database.job_records import take_first
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, subtree_condition
@@ -115,13 +116,17 @@ LEASE = timedelta(seconds=30)
 
 
 def invite(
-    session: Session, held_role: KnownRole, cause: str, sender_id: UUID | None = None
+    session: Session,
+    held_role: KnownRole,
+    cause: str,
+    sender_id: UUID | None = None,
+    request_id: UUID | None = None,
 ) -> Invitation:
     """Replace or create the role holder's passkey invitation. Call `lock_member` first."""
     session.execute(delete(Invitation).filter_by(member_id=held_role.member_id))
     now = clock.now()
     invitation = Invitation(
-        id=uuid4(),
+        id=request_id or uuid4(),
         member_id=held_role.member_id,
         unit=held_role.unit,
         role=held_role.role,
@@ -132,11 +137,27 @@ def invite(
         expires_at=now + (SETUP_LIFETIME if cause == "setup" else LIFETIME),
     )
     session.add(invitation)
+    # The event's id is never the caller's choice. The audit log ignores an id that it has seen, so
+    # reusing one would hide a reset.
+    event_id = uuid4() if request_id else invitation.id
     event = from_attributes(
-        InvitationIssued, invitation, invitation_id=invitation.id, sender_id=sender_id
+        InvitationIssued, invitation, invitation_id=event_id, sender_id=sender_id
     )
     outbox.append(session, event)
     return invitation
+
+
+def reset_and_invite(
+    session: Session, tree: Tree, held_role: KnownRole, request_id: UUID, sender_id: UUID | None
+) -> Invitation:
+    """Reset the holder's access and invite them, unless this request has already done that."""
+    stored = session.get(Invitation, request_id)
+    if stored is None:
+        reset_access(session, tree, held_role.member_id)
+        return invite(session, held_role, "reset", sender_id, request_id)
+    if (stored.member_id, stored.cause) != (held_role.member_id, "reset"):
+        raise Conflict("id_in_use", ID_IN_USE)
+    return stored
 
 
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:

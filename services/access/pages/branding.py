@@ -9,12 +9,12 @@ from marshmallow import ValidationError
 from sqlalchemy import String, types
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base
+from infra.database import Base, upsert_all
 from infra.programme.current import PROGRAMME
 from infra.programme.model import Programme
 from infra.programme.tree import ROOT
 from infra.validation.fields import Text
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes, provided_fields
 
 DEFAULT_COLOUR = "#0d6b7a"
 
@@ -76,14 +76,15 @@ def check_logo(logo: str) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class OrganisationRequest:
-    """The party's name, its colour as `#rrggbb`, and its logo.
+    """The party's name, its colour as `#rrggbb`, and its logo. Omitted fields are left unchanged.
 
     The logo is a data URL of a PNG, JPEG or WebP image of at most 100 kB.
     """
 
-    name: Annotated[str, Text(1, 60)] | None = None
-    colour: Annotated[str, check_colour]
-    logo: Annotated[str, Text(max_length=MAX_LOGO_LENGTH), check_logo] | None = None
+    name: Annotated[str, Text(1, 60)] | None = UNSET
+    """Null restores the programme's name."""
+    colour: Annotated[str, check_colour] = UNSET
+    logo: Annotated[str, Text(max_length=MAX_LOGO_LENGTH), check_logo] | None = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -100,3 +101,13 @@ def read_organisation(session: Session) -> OrganisationResponse:
     return from_attributes(
         OrganisationResponse, stored or Organisation(name=DEFAULT_NAME, colour=DEFAULT_COLOUR)
     )
+
+
+def change_organisation(session: Session, request: OrganisationRequest) -> OrganisationResponse:
+    """Store the fields that the request has, and return all the settings."""
+    changes = provided_fields(request)
+    values = {**vars(read_organisation(session)), **changes}
+    values["name"] = values["name"] or DEFAULT_NAME
+    if changes:
+        upsert_all(session, Organisation, [{"unit": ROOT, **values}], overwrite=changes)
+    return OrganisationResponse(**values)

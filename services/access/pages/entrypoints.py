@@ -7,7 +7,6 @@ from sqlalchemy.orm import Session
 from infra.config import Config
 from infra.contracts.party import GET_PARTY, Party, PartyRequest
 from infra.core.errors import Forbidden, NotFound, Unavailable
-from infra.database import upsert_all
 from infra.database.paging import Page
 from infra.programme.tree import ROOT, Tree
 from infra.service import Service, http, internal_rpc
@@ -23,10 +22,11 @@ from services.access.pages.branding import (
     Organisation,
     OrganisationRequest,
     OrganisationResponse,
+    change_organisation,
     read_organisation,
 )
 from services.access.pages.status import Health, InstallationStatus, StatusRequest
-from services.access.pages.unit_search import Branch, PlacedUnit, UnitSearchQuery
+from services.access.pages.unit_search import Branch, PlacedUnit, PlacedUnitQuery, UnitSearchQuery
 from services.access.sessions.use_cases import check_caller
 
 
@@ -77,9 +77,12 @@ class PageEntrypoints(Service):
         return Page(unit_search.search_units(tree, query), None)
 
     @http("GET", "/unit-tree/<code>", "metrics:read", handler_authorises=("unit",))
-    def get_placed_unit(self, tree: Tree, code: str) -> PlacedUnit:
+    def get_placed_unit(self, code: str, query: PlacedUnitQuery) -> PlacedUnit:
         """Return a unit's name and its place in the organisation."""
-        return unit_search.describe_unit(tree, code)
+        if query.wait:
+            self.event_wait.wait_for("membership")
+        with self.database.read_only() as session:
+            return unit_search.describe_unit(self.units.tree(session), code)
 
     @http("GET", "/organisation", None, response=OrganisationResponse)
     def get_organisation(self, session: Session) -> RawResponse:
@@ -96,21 +99,13 @@ class PageEntrypoints(Service):
             return files.web_files_of(self.settings).find_file("shell/icon.svg")
         return RawResponse.tagged(b64decode(logo[2]), f"image/{logo[1]}")
 
-    @http(
-        "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY
-    )
-    def set_organisation(self, session: Session, body: OrganisationRequest) -> Organisation:
-        """Replace the organisation's name, colour and logo. The token must be party-wide.
-
-        To undo the change, send what `GET /organisation` returned before it.
-        """
+    @http("PATCH", "/organisation", "access:settings", max_body=MAX_BODY)
+    def set_organisation(self, session: Session, body: OrganisationRequest) -> OrganisationResponse:
+        """Change the organisation's name, colour or logo. The token must be party-wide."""
         if self.caller.unit != ROOT:
             raise Forbidden("These settings apply to the whole party. Use a party-wide token.")
-        name = body.name or DEFAULT_NAME
-        organisation = Organisation(unit=ROOT, name=name, colour=body.colour, logo=body.logo)
         check_caller(session, self.caller)
-        upsert_all(session, Organisation, [organisation], overwrite=["name", "colour", "logo"])
-        return organisation
+        return change_organisation(session, body)
 
     @http("GET", "/health", None, logs_only_failures=True)
     def check_health(self, session: Session) -> Health:

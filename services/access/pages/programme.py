@@ -5,6 +5,7 @@ from dataclasses import asdict
 
 import orjson
 
+from infra.domain.organisation.role_scopes import sees_contact_details
 from infra.localisation.country.countries import COUNTRIES
 from infra.localisation.country.phones import describe_formats
 from infra.localisation.texts import ADDRESSES, CATALOGUES, TEXTS
@@ -51,6 +52,7 @@ def programme_tag(*, with_details: bool) -> bytes:
         contents["phones"] = describe_formats()
         contents["countries"] = COUNTRIES
         contents["guides"] = list(PROGRAMME.guides)
+        contents["roles_with_contact_details"] = list(filter(sees_contact_details, PROGRAMME.roles))
         contents["has_map"] = MAP.is_file()
         contents["removed"] = [
             catalogue["takedowns"]["removed"] for catalogue in CATALOGUES.values()

@@ -6,7 +6,7 @@ from typing import Annotated
 from infra.core.errors import NotFound, recheck_after_pending_events
 from infra.localisation.texts.sorting import name_key
 from infra.programme.tree import KINDS, ROOT, Tree
-from infra.validation.fields import ChoiceField, Text, UnitCode
+from infra.validation.fields import ChoiceField, QueryBool, Text, UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -22,6 +22,12 @@ class UnitSearchQuery:
 
     below: UnitCode = ROOT
     search: Annotated[str, Text(0, 100)] = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlacedUnitQuery:
+    wait: QueryBool = False
+    """Whether to wait briefly for a change of the unit that was saved just now."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,6 +6,7 @@ caller's recent authentication, when they lock the webhook.
 
 from ipaddress import ip_network
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -19,9 +20,10 @@ from infra.service.dependencies import Provider
 from infra.service.event_handlers import SubscriptionRunner
 from infra.transport.workers import spawn_thread
 from infra.validation.schema import EmptyRequest
+from services.access.connections.new_secrets import secret_bytes
 from services.access.connections.use_cases import check_manager
 from services.access.dependencies import AccessBase
-from services.access.webhooks import permissions, schemas, use_cases
+from services.access.webhooks import permissions, schemas, signing_secrets, use_cases
 from services.access.webhooks.deliverer import Deliverer
 from services.access.webhooks.models import Webhook
 from services.access.webhooks.sender import SendFailed
@@ -77,12 +79,13 @@ class WebhookEntrypoints(AccessBase):
         if body.from_start:
             starts = {source: FeedStart(end.epoch, position=0) for source, end in starts.items()}
         cipher = self.deliverer.cipher
+        secret = self._new_secret(name, body.secret_id)
         with self.database.transaction() as session:
-            secret = use_cases.create(session, self.caller, cipher, name, body, starts)
+            use_cases.create(session, self.caller, cipher, name, body, starts, secret)
         return schemas.WebhookSecret(secret=secret)
 
     @http("PUT", "/connections/<name>/webhook", "access:settings")
-    def change_webhook(self, name: str, body: schemas.WebhookChange) -> schemas.WebhookResponse:
+    def change_webhook(self, name: str, body: schemas.WebhookEdit) -> schemas.WebhookResponse:
         """Change a webhook, keeping its backlog. Needs recent authentication."""
         with self.database.transaction() as session:
             webhook = use_cases.get_for_change(session, self.caller, name)
@@ -95,6 +98,7 @@ class WebhookEntrypoints(AccessBase):
             starts = self._read_feed_ends(body.events)
         with self.database.transaction() as session:
             webhook = use_cases.get_for_change(session, self.caller, name)
+            use_cases.check_unchanged(webhook, body)
             # The lock was released, so the skipped steps may have become necessary.
             if not is_granting and permissions.grants_more(webhook, body):
                 raise Unavailable("Somebody else has just changed the webhook. Try again.")
@@ -121,8 +125,9 @@ class WebhookEntrypoints(AccessBase):
         cipher = self.deliverer.cipher
         overlap = body.overlap_seconds
         self.require_current_roles()
+        secret = self._new_secret(name, body.id)
         with self.database.transaction() as session:
-            secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
+            use_cases.rotate_secret(session, self.caller, cipher, name, overlap, secret)
         return schemas.WebhookSecret(secret=secret)
 
     @http("POST", "/connections/<name>/webhook/replay", "access:settings")
@@ -155,6 +160,10 @@ class WebhookEntrypoints(AccessBase):
             return schemas.WebhookTestResult(status=self.deliverer.send_test(webhook), error=None)
         except SendFailed as error:
             return schemas.WebhookTestResult(status=error.status, error=str(error))
+
+    def _new_secret(self, name: str, request_id: UUID | None) -> str:
+        material = secret_bytes(self.settings.secrets, self.caller, f"webhook {name}", request_id)
+        return signing_secrets.format_secret(material)
 
     def _check_may_grant(self, request: schemas.WebhookChange) -> None:
         """Check the caller and the URL, and that this service's copy of the roles is current."""

@@ -13,6 +13,7 @@ from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.events.feed import END_OF_FEED
 from infra.validation.fields import ChoiceField, StrictInt, Text
 from infra.validation.schema import UNSET
+from services.access.connections.schemas import NewSecretRequest
 
 EVENT = OneOf(
     sorted({*PUBLIC_EVENTS, *(event_type.partition(".")[0] for event_type in PUBLIC_EVENTS)}),
@@ -56,10 +57,26 @@ class WebhookChange:
 @dataclass(frozen=True, kw_only=True)
 class WebhookRequest(WebhookChange):
     from_start: bool = False
+    secret_id: UUID | None = None
+    """A random id. If the same caller repeats the request with it, they get the same secret."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class RotationRequest:
+class KnownWebhook:
+    """A webhook as the caller read it."""
+
+    url: Annotated[str, Text(max_length=500)]
+    events: Annotated[list[str], Length(max=200)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookEdit(WebhookChange):
+    earlier: KnownWebhook | None = None
+    """If somebody else has changed the URL or the events since, the response is 409."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RotationRequest(NewSecretRequest):
     overlap_seconds: Annotated[int, StrictInt(0, 366 * 86400)]
 
 

@@ -1,6 +1,5 @@
 """Creates and rotates a webhook's signing secrets."""
 
-import secrets
 from base64 import b64encode
 from datetime import datetime
 from typing import NotRequired, TypedDict
@@ -20,11 +19,13 @@ class SigningSecrets(TypedDict):
     headers: NotRequired[dict[str, dict[str, str]]]
 
 
-def generate() -> SigningSecrets:
-    return {"secret": f"{PREFIX}{b64encode(secrets.token_bytes(32)).decode()}"}
+def format_secret(material: bytes) -> str:
+    return f"{PREFIX}{b64encode(material).decode()}"
 
 
-def rotate(stored: SigningSecrets, now: datetime, overlap_seconds: int) -> SigningSecrets:
+def rotate(
+    stored: SigningSecrets, secret: str, now: datetime, overlap_seconds: int
+) -> SigningSecrets:
     """Add a new signing secret, and make the earlier ones expire within `overlap_seconds`.
 
     All unexpired secrets are kept, because the receiver may still use any of them.
@@ -32,7 +33,7 @@ def rotate(stored: SigningSecrets, now: datetime, overlap_seconds: int) -> Signi
     end = now.timestamp() + overlap_seconds
     ends = {stored["secret"]: end, **stored.get("expiring", {})}
     expiring = {old: min(at, end) for old, at in ends.items() if min(at, end) > now.timestamp()}
-    return {**stored, **generate(), "expiring": expiring}
+    return {**stored, "secret": secret, "expiring": expiring}
 
 
 def valid_at(stored: SigningSecrets, now: datetime) -> list[str]:

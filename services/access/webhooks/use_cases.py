@@ -47,21 +47,49 @@ def create(
     name: str,
     request: schemas.WebhookChange,
     starts: Mapping[str, FeedStart],
-) -> str:
-    """Give the connection `name` a webhook that the caller owns, and return its signing secret."""
+    secret: str,
+) -> None:
+    """Give the connection `name` a webhook that the caller owns, with the signing secret `secret`.
+
+    If the connection has that very webhook already, the request is a repetition.
+    """
     lock_and_authorise(session, caller, scopes=())
     check_party_wide(get_connection(session, name))
-    if session.get(Webhook, name) is not None:
+    if existing := session.get(Webhook, name):
+        if _has_secret(cipher, existing, secret) and _matches(existing, request):
+            return
         raise Conflict(
             "webhook_exists", "The webhook exists already. Change it, or rotate its secret."
         )
-    stored = signing_secrets.generate()
+    stored = signing_secrets.SigningSecrets(secret=secret)
     webhook = Webhook(name=name, secret=cipher.encrypt(stored))
     take_over(session, caller, webhook, name, "changed")
     _set_header(cipher, webhook, request)
     _save_url_and_events(session, webhook, request)
     _follow_feeds(session, webhook, starts)
-    return stored["secret"]
+
+
+def _has_secret(cipher: Cipher, webhook: Webhook, secret: str) -> bool:
+    return _decrypt(cipher, webhook)["secret"] == secret
+
+
+def _matches(webhook: Webhook, other: schemas.WebhookChange | schemas.KnownWebhook) -> bool:
+    return (webhook.url, set(_public_events(webhook))) == (other.url, set(other.events))
+
+
+def _public_events(webhook: Webhook) -> list[str]:
+    """Leave out stored event types that are no longer public, and so are no longer sent."""
+    return [event_type for event_type in webhook.events if event_type in schemas.EVENT.choices]
+
+
+def check_unchanged(webhook: Webhook, request: schemas.WebhookEdit) -> None:
+    """Raise Conflict if the webhook is neither as the caller read it, nor as they want it."""
+    if request.earlier and not (_matches(webhook, request.earlier) or _matches(webhook, request)):
+        raise Conflict(
+            "stale_revision",
+            "Somebody changed the webhook after you read it, so nothing was saved. "
+            "Read it again, and repeat your change.",
+        )
 
 
 def change(
@@ -159,19 +187,20 @@ def get_for_change(session: Session, caller: Caller, name: str) -> Webhook:
 
 
 def rotate_secret(
-    session: Session, caller: Caller, cipher: Cipher, name: str, overlap_seconds: int
-) -> str:
-    """Give a webhook a new signing secret, and return it. The caller becomes the owner.
+    session: Session, caller: Caller, cipher: Cipher, name: str, overlap_seconds: int, secret: str
+) -> None:
+    """Give a webhook a new signing secret, unless it has it already. The caller becomes the owner.
 
     The secrets of a suspended webhook stop signing at once, because a former chair knows them.
     """
     webhook = get_for_change(session, caller, name)
     check_may_follow(caller, webhook.events)
+    if _has_secret(cipher, webhook, secret):
+        return
     overlap = 0 if webhook.suspended_at else overlap_seconds
-    stored = signing_secrets.rotate(_decrypt(cipher, webhook), clock.now(), overlap)
+    stored = signing_secrets.rotate(_decrypt(cipher, webhook), secret, clock.now(), overlap)
     webhook.secret = cipher.encrypt(stored)
     take_over(session, caller, webhook, name, "secret_replaced")
-    return stored["secret"]
 
 
 def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -> None:
@@ -199,8 +228,7 @@ def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.Webh
     feeds = [
         from_attributes(schemas.FeedDelivery, feed) for feed in _feeds_of(session, webhook.name)
     ]
-    # Leave out stored event types that are no longer public, and so are no longer sent.
-    events = [event_type for event_type in webhook.events if event_type in schemas.EVENT.choices]
+    events = _public_events(webhook)
     return from_attributes(
         schemas.WebhookResponse,
         webhook,

@@ -30,7 +30,7 @@ from services.campaign.campaigns.schemas import (
 )
 from services.campaign.campaigns.topics import (
     Topic,
-    TopicChange,
+    TopicChanges,
     TopicResponse,
     TopicsRequest,
     TopicsResponse,
@@ -192,11 +192,12 @@ class CampaignEntrypoints(Service):
         added = topics.add_topics(session, body.words)
         return TopicsResponse(items=[from_attributes(TopicResponse, topic) for topic in added])
 
-    @http("PATCH", "/topics/<word>", "campaign:write", response=TopicResponse)
-    def change_topic(self, session: Session, word: str, body: TopicChange) -> Topic:
-        """Retire or reinstate a conversation topic for the whole party, keeping its statistics."""
+    @http("PATCH", "/topics", "campaign:write")
+    def change_topics(self, session: Session, body: TopicChanges) -> TopicsResponse:
+        """Retire or reinstate conversation topics for the whole party, keeping their statistics."""
         self.authorise_unit(session, ROOT)
-        return topics.set_retired(session, word, retired=body.retired)
+        changed = topics.set_retired(session, body)
+        return TopicsResponse(items=[from_attributes(TopicResponse, topic) for topic in changed])
 
     @http("GET", "/me/conversation-topics", "me", response=TopicResponse)
     def list_own_conversation_topics(self, session: Session, query: Paging) -> Page[Topic]:
@@ -220,8 +221,8 @@ class CampaignEntrypoints(Service):
             signed_in_member(session, self.caller).require_confirmed_unit()
         return guides.list_guides(session, query)
 
-    @http("PUT", "/guides/<word>", "campaign:write")
+    @http("PATCH", "/guides/<word>", "campaign:write")
     def replace_guide(self, session: Session, word: str, body: GuideRequest) -> GuideResponse:
-        """Replace a guide for the whole party."""
+        """Replace a guide's title or text in some languages, for the whole party."""
         self.authorise_unit(session, ROOT)
         return guides.replace_guide(session, word, body)

@@ -1,6 +1,6 @@
 """Editable guides to roles and campaign methods, with defaults from the party's configuration."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 
@@ -8,12 +8,13 @@ from sqlalchemy import JSON, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import NotFound
-from infra.database import Base, UtcDateTime, upsert_all
+from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.paging import Page, page_of_items
+from infra.database.queries import get_row
 from infra.localisation import clock
 from infra.programme.content_checks import MAX_TEXT_LENGTH
 from infra.programme.current import PROGRAMME
-from infra.programme.texts import check_languages
+from infra.programme.texts import check_some_languages
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 
@@ -29,24 +30,28 @@ class Guide(Base):
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
+Titles = dict[str, Annotated[str, ImpersonalText()]]
+GuideTexts = dict[str, Annotated[str, ImpersonalText(max_length=MAX_TEXT_LENGTH)]]
+
+
 @dataclass(frozen=True, kw_only=True)
 class GuideRequest:
-    """A guide's title and text, in each language."""
+    """A guide's title and text, in the languages that change."""
 
-    title: Annotated[dict[str, Annotated[str, ImpersonalText()]], check_languages]
-    text: Annotated[
-        dict[str, Annotated[str, ImpersonalText(max_length=MAX_TEXT_LENGTH)]], check_languages
-    ]
+    title: Annotated[Titles, check_some_languages] = field(default_factory=dict)
+    text: Annotated[GuideTexts, check_some_languages] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, kw_only=True)
-class GuideResponse(GuideRequest):
+class GuideResponse:
     """A guide that explains a member role or a campaign method.
 
     `word` identifies the role or method. `changed_at` is null if the default text is unedited.
     """
 
     word: str
+    title: Titles
+    text: GuideTexts
     changed_at: datetime | None
 
 
@@ -59,9 +64,17 @@ def list_guides(session: Session, query: Paging) -> Page[GuideResponse]:
 def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideResponse:
     if word not in PROGRAMME.guides:
         raise NotFound("There is no such guide. `GET /guides` lists them.")
-    row = {**vars(request), "word": word, "changed_at": clock.now()}
-    upsert_all(session, Guide, [row], overwrite=["title", "text"], stamps=("changed_at",))
-    return _describe(word, session.get(Guide, word))
+    before = _describe(word, session.get(Guide, word))
+    if (before.title | request.title, before.text | request.text) == (before.title, before.text):
+        return before
+    # The row must exist in order to be locked, or two first edits could overwrite each other.
+    unedited = Guide(word=word, title={}, text={}, changed_at=clock.now())
+    insert_ignore(session, Guide, [unedited], returning="word")
+    guide = get_row(session, Guide, word, lock=True)
+    guide.title = guide.title | request.title
+    guide.text = guide.text | request.text
+    guide.changed_at = clock.now()
+    return _describe(word, guide)
 
 
 def _describe(word: str, changed: Guide | None) -> GuideResponse:

@@ -14,7 +14,7 @@ from marshmallow.validate import Length
 from sqlalchemy import String, delete, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import Invalid, NotFound
+from infra.core.errors import Invalid
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
 from infra.database.paging import Page, page_of_items
 from infra.events import outbox
@@ -26,6 +26,7 @@ from services.campaign.events import CampaignEvent
 from services.campaign.fields import MAX_TOPIC_LENGTH, TopicWord
 
 MAX_WORDS = 100
+MAX_CHANGES = 500
 LOWER_CASE_LETTER = "[a-zß-öø-ÿ]"
 LOWER_CASE_WORDS = rf"^{LOWER_CASE_LETTER}+(?:[ _-]{LOWER_CASE_LETTER}+)*\Z"
 PROGRAMME_WORDS = frozenset({*PROGRAMME.topics, *PROGRAMME.topic_aliases})
@@ -76,7 +77,15 @@ class TopicResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class TopicChange:
+    word: Annotated[str, Text(1, MAX_TOPIC_LENGTH)]
     retired: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicChanges:
+    """The topics to retire or reinstate. The other topics are left unchanged."""
+
+    topics: Annotated[list[TopicChange], Length(1, MAX_CHANGES)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,11 +131,12 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     return [topic for topic in _all_topics(session) if topic.word in words]
 
 
-def set_retired(session: Session, word: str, *, retired: bool) -> Topic:
-    if not known_topics(session, [word]):
-        raise NotFound("There is no such topic. `GET /topics` lists them.")
-    upsert_all(session, Topic, [{"word": word, "retired": retired}], overwrite=["retired"])
-    return session.get_one(Topic, word, populate_existing=True)
+def set_retired(session: Session, request: TopicChanges) -> Sequence[Topic]:
+    """Retire or reinstate the topics, and return them. Raises Invalid if one of them is unknown."""
+    check_topics(session, [change.word for change in request.topics])
+    rows = {change.word: vars(change) for change in request.topics}
+    upsert_all(session, Topic, list(rows.values()), overwrite=["retired"])
+    return [topic for topic in _all_topics(session) if topic.word in rows]
 
 
 def known_topics(session: Session, words: Iterable[str]) -> Set[str]:

@@ -21,6 +21,7 @@ from infra.contracts.recipients import (
 from infra.contracts.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
 from infra.core.errors import Conflict
 from infra.database import Created
+from infra.database.change_log import record_routine_change
 from infra.database.idempotent_create import digest
 from infra.database.paging import Page
 from infra.database.queries import get_row
@@ -33,7 +34,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import event_handler, http, internal_rpc, timer
 from infra.validation.query_strings import Paging, UnitQuery
-from infra.validation.schema import EmptyRequest
+from infra.validation.schema import EmptyRequest, not_none
 from services.mail.dependencies import MailBase
 from services.mail.mailings import (
     audiences,
@@ -203,16 +204,22 @@ class MailingEntrypoints(MailBase):
         stopping.stop_message(session, message)
         return queries.describe_messages(session, [message])[0]
 
-    @http("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
-    def confirm_message(
-        self, session: Session, message: OfficersMessage, body: EmptyRequest
-    ) -> schemas.MessageResponse:
-        """Take over a paused message, which is then sent at its time, or at once if that is past.
+    @http("POST", "/messages/confirm", CHAIR_SCOPE)
+    def confirm_messages(
+        self, session: Session, tree: Tree, body: schemas.ConfirmationRequest
+    ) -> Page[schemas.MessageResponse]:
+        """Take over paused messages, which are then sent at their time, or at once if that is past.
 
-        Any other message is returned unchanged, so a stopped one still has `stopped_at`.
+        Either all are confirmed or none is. A message that is not paused is returned unchanged, so
+        a stopped one still has `stopped_at`.
         """
-        stopping.confirm_message(session, message)
-        return queries.describe_messages(session, [message])[0]
+        messages = [get_row(session, Message, key, lock=True) for key in sorted(body.message_ids)]
+        for message in messages:
+            queries.check_visible(self.caller, tree, message)
+            if message.paused_at:
+                stopping.confirm_message(session, message)
+                record_routine_change(session, str(message.id), not_none(message.unit))
+        return Page(queries.describe_messages(session, messages), None)
 
     @http("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)
     def take_down_message(

@@ -16,6 +16,7 @@ from services.mail.texts.kinds import KINDS, names_where
 
 MAX_TEXT_LENGTH = 20_000
 MAX_FILES = 20
+MAX_CONFIRMED = 500
 
 MAX_BODY = 8_000_000
 """The request limit in bytes, which fits 5 MB of files in base64. The gateway must allow it."""
@@ -193,3 +194,8 @@ class MessagesQuery(UnitPageQuery):
     finished: QueryBool | None = None
     paused: QueryBool | None = None
     about_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConfirmationRequest:
+    message_ids: Annotated[list[UUID], Length(1, MAX_CONFIRMED), check_distinct]

@@ -16,15 +16,15 @@ class TextEntrypoints(Service):
         items = [templates.describe_template(session, kind, query.language) for kind in REPLACEABLE]
         return templates.TemplatesResponse(items=items)
 
-    @http("PUT", "/templates/<kind>", "mail:templates")
+    @http("PATCH", "/templates/<kind>", "mail:templates")
     def replace_mail_template(
         self,
         session: Session,
         kind: str,
         query: templates.LanguageQuery,
-        body: templates.TemplateRequest,
+        body: templates.TemplatePatch,
     ) -> templates.TemplateResponse:
-        """Replace the template of a kind of message in one language, for the whole party."""
+        """Replace the subject or text of a kind of message in one language, for the whole party."""
         self.authorise_unit(session, ROOT)
         templates.replace_template(session, kind, query.language, body)
         return templates.describe_template(session, kind, query.language)

@@ -25,6 +25,7 @@ from infra.localisation.texts import CATALOGUES
 from infra.programme.current import PROGRAMME
 from infra.programme.names import fill_names
 from infra.validation.fields import ChoiceField, Text
+from infra.validation.schema import UNSET, provided_fields
 from services.mail.messages.models import MAX_KIND_LENGTH
 from services.mail.texts.kinds import KINDS, names_where
 
@@ -68,6 +69,14 @@ class TemplateRequest:
 
     subject: str
     text: Annotated[str, Text(max_length=10_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplatePatch:
+    """A partial update of a mail template. Omitted fields are left unchanged."""
+
+    subject: str = UNSET
+    text: Annotated[str, Text(max_length=10_000)] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -219,11 +228,23 @@ def preview_template(kind: str, language: Language, request: TemplateRequest) ->
 
 
 def replace_template(
-    session: Session, kind: str, language: Language, request: TemplateRequest
+    session: Session, kind: str, language: Language, request: TemplatePatch
 ) -> None:
-    preview_template(kind, language, request)  # Refuses a broken template.
-    row = {"kind": kind, "language": language, **vars(request)}
-    upsert_all(session, Template, [row], overwrite=["subject", "text"])
+    """Change a template's subject or text. One that equals the built-in template is not stored."""
+    _check_replaceable(kind)
+    session.get(Template, (kind, language), with_for_update=True)
+    wording = template_for(session, kind, language)._replace(**provided_fields(request))
+    if _is_built_in(wording, kind, language):
+        reset_template(session, kind, language)
+        return
+    parts = wording._asdict()
+    preview_template(kind, language, TemplateRequest(**parts))  # Refuses a broken template.
+    upsert_all(session, Template, [{"kind": kind, "language": language, **parts}], overwrite=parts)
+
+
+def _is_built_in(wording: Wording, kind: str, language: Language) -> bool:
+    built_in = BUILT_IN[language][kind]
+    return [part.strip() for part in wording] == [part.strip() for part in built_in]
 
 
 def reset_template(session: Session, kind: str, language: Language) -> None:

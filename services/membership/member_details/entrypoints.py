@@ -79,7 +79,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return privacy_notice.read_source(session)
 
-    @http("PUT", "/privacy-notice/source", "membership:appoint", max_body=privacy_notice.MAX_BODY)
+    @http("PATCH", "/privacy-notice/source", "membership:appoint", max_body=privacy_notice.MAX_BODY)
     def publish_privacy_notice(
         self, session: Session, body: privacy_notice.NoticeRequest
     ) -> privacy_notice.NoticeResponse:

@@ -16,7 +16,7 @@ from infra.localisation.texts import CATALOGUES
 from infra.programme.content_checks import MAX_NOTICE_LENGTH, find_notice_fault
 from infra.programme.current import PROGRAMME
 from infra.programme.retention import RETENTION
-from infra.programme.texts import check_languages
+from infra.programme.texts import check_some_languages
 from infra.validation.fields import QueryInt, Text
 from infra.validation.schema import from_attributes
 
@@ -62,9 +62,12 @@ class NoticeResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class NoticeRequest:
-    """The notice in each language. It needs `{retention_periods}`, and may have `{minimum_age}`."""
+    """The notice in the languages that change. The other languages keep their wording.
 
-    texts: Annotated[NoticeTexts, check_languages]
+    A text needs `{retention_periods}`, and may have `{minimum_age}`.
+    """
+
+    texts: Annotated[NoticeTexts, check_some_languages]
 
     def __post_init__(self) -> None:
         for language, text in self.texts.items():
@@ -112,17 +115,19 @@ def read_source(session: Session) -> NoticeSource:
     return NoticeSource(texts=_with_draft(notice.edited), draft=dict(PROGRAMME.privacy_notice))
 
 
-def publish_notice(session: Session, edited: Mapping[str, str] | None = None) -> None:
+def publish_notice(session: Session, changes: Mapping[str, str] | None = None) -> None:
     """Store the notice as a new version, unless it is the same as the current version.
 
-    Without `edited`, the current wording is filled in again. The service does that when it starts,
+    `changes` has the new wording by language. Even if it is empty, the notice counts as reviewed.
+    Without it, the current wording is filled in again. The service does that when it starts,
     so that a changed retention period, minimum age or draft gives a new version.
     """
     advisory_lock(session, AdvisoryLock.PRIVACY_NOTICE)
     version = current_version(session) or 0
     current = session.get(PrivacyNotice, version)
-    if edited is None:
-        edited = current.edited if current else {}
+    edited = current.edited if current else {}
+    if changes is not None:
+        edited = {**_with_draft(edited), **changes}
     texts = {language: _fill_in(text, language) for language, text in _with_draft(edited).items()}
     if current is None or (current.texts, current.edited) != (texts, edited):
         today = clock.today()

@@ -37,6 +37,7 @@ from services.membership.roles.shared_addresses import is_shared
 from services.membership.roles.terms import renew_term
 
 MAX_SEATS = 200
+MAX_EARLIER_ROLES = 500
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,6 +53,14 @@ class BoardSeat:
 
 
 @dataclass(frozen=True, kw_only=True)
+class KnownTerm:
+    """A role, and the last day of its term, as the caller read them."""
+
+    id: UUID
+    mandate_until: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class BoardRequest:
     """The result of a unit's election. Roles that the request does not mention are unchanged."""
 
@@ -60,6 +69,8 @@ class BoardRequest:
     seats: Annotated[list[BoardSeat], Length(max=MAX_SEATS)]
     outgoing: Annotated[list[UUID], Length(max=MAX_SEATS)] = field(default_factory=list)
     """The ids of the roles that end, unless their holders are re-elected in `seats`."""
+    earlier: Annotated[list[KnownTerm] | None, Length(max=MAX_EARLIER_ROLES)] = None
+    """All the unit's roles and offices before the election. If they differ, the response is 409."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -86,6 +97,9 @@ def record_board(session: Session, tree: Tree, request: BoardRequest) -> list[He
         for seat in request.seats
     ]
     outgoing = _outgoing_roles(request, current_roles, appointments)
+    is_repetition = not outgoing and _are_recorded(current_roles, appointments)
+    if request.earlier is not None and not is_repetition:
+        _check_unchanged(current_roles, request.earlier)
     # Outgoing roles end first, because some positions can have only one holder. The party's own
     # chairs end last instead, because ending the party's last chair is refused.
     ending_last = [held_role for held_role in outgoing if _is_party_chair(held_role)]
@@ -95,6 +109,27 @@ def record_board(session: Session, tree: Tree, request: BoardRequest) -> list[He
     end_roles(session, ending_last, request.elected_on)
     _check_a_chair_can_sign_in(session, board, current_roles)
     return board
+
+
+def _are_recorded(current_roles: Sequence[HeldRole], appointments: Sequence[RoleRequest]) -> bool:
+    for appointment in appointments:
+        held_role = _find_role(current_roles, appointment)
+        if held_role is None or held_role.mandate_until != appointment.mandate_until:
+            return False
+    return True
+
+
+def _check_unchanged(current_roles: Sequence[HeldRole], earlier: Sequence[KnownTerm]) -> None:
+    """Raise Conflict if a role has started, ended or been renewed since the caller read them."""
+    # A role that the programme has dropped cannot have a seat, so the caller does not list it.
+    seat_roles = (ELECTED_OFFICE, *PROGRAMME.roles)
+    current = {role.id: role.mandate_until for role in current_roles if role.role in seat_roles}
+    if current != {term.id: term.mandate_until for term in earlier}:
+        raise Conflict(
+            "stale_revision",
+            "Somebody changed the unit's roles after you read them, so nothing was saved. "
+            "Read them again, and repeat your change.",
+        )
 
 
 def _outgoing_roles(

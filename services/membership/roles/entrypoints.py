@@ -46,6 +46,7 @@ from services.membership.roles import (
     nominations,
     nominees,
     schemas,
+    successions,
     tasks,
     terms,
     willingness,
@@ -55,7 +56,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
 from services.membership.roles.shared_addresses import find_sharing
 from services.membership.roles.tasks import LocalTask
-from services.membership.roles.willingness import TaskConsent, list_willing, set_consent
+from services.membership.roles.willingness import TaskConsent, change_consent, list_willing
 from services.membership.welcome.task_counts import TaskCounts, count_lists
 
 
@@ -103,7 +104,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         return held_role
 
     @http(
-        "PUT",
+        "PATCH",
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
         response=schemas.RoleResponse,
@@ -118,8 +119,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     ) -> HeldRole:
         """Record how a member's role or volunteer task went: a grade from 1 to 5, and a comment."""
         self._require_scope(held_role.role)
-        held_role.grade = body.grade
-        held_role.experience = body.experience
+        held_roles.evaluate_role(held_role, body)
         return held_role
 
     @http(
@@ -135,6 +135,24 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self._require_scope_and_passkey(held_role.role)
         corrections.void_role(session, held_role)
         return held_role
+
+    @http(
+        "POST",
+        "/successions",
+        "membership:welcome",
+        response=schemas.RoleResponse,
+        change_log_retention="short",
+    )
+    def replace_holder(
+        self, session: Session, tree: LockedTree, body: successions.SuccessionRequest
+    ) -> Created[HeldRole]:
+        """Give a member a role instead of its present holder. Either both change or neither does.
+
+        An officer must have confirmed their identity recently. The successor is invited as for any
+        appointment.
+        """
+        self.caller.require(APPOINT_SCOPE)
+        return successions.replace_holder(session, tree, body)
 
     @http("POST", "/boards", APPOINT_SCOPE, change_log_retention="short")
     def record_board(
@@ -271,7 +289,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         return Page(items, page.next)
 
     @http(
-        "PUT",
+        "PATCH",
         "/members/<uuid:member_id>/willingness",
         "membership:welcome",
         response=willingness.WillingnessResponse,
@@ -279,10 +297,10 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         change_log_retention=None,
     )
     def set_willingness(
-        self, session: Session, member: Member, body: willingness.WillingnessRequest
+        self, session: Session, member: Member, body: willingness.WillingnessPatch
     ) -> TaskConsent:
         """Set whether a member is willing to be considered for tasks and elected offices."""
-        return set_consent(session, member, body)
+        return change_consent(session, member, body)
 
     @http("GET", "/nominations", "membership:read")
     def get_nominations(

@@ -14,7 +14,7 @@ from uuid import UUID
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Conflict
+from infra.core.errors import Conflict, invalid
 from infra.database import Created
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
@@ -26,7 +26,7 @@ from infra.events import outbox
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Tree, check_open_unit
 from infra.programme.vocabulary import TASK_ROLES
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, provided_fields
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
@@ -46,6 +46,7 @@ from services.membership.roles.positions import (
     single_role_of,
 )
 from services.membership.roles.schemas import (
+    RoleEvaluationRequest,
     RoleRequest,
     RolesQuery,
     check_role_fields,
@@ -131,6 +132,15 @@ def start_role(
         _publish_start(session, created.value, imported=imported)
         _apply_start(session, created.value)
     return created
+
+
+def evaluate_role(held_role: HeldRole, request: RoleEvaluationRequest) -> None:
+    """Set the parts of a role's evaluation that the request has. The role must be locked."""
+    changes = provided_fields(request)
+    if held_role.grade is None and "grade" not in changes:
+        raise invalid("grade", "The role has no grade yet. Send one.")
+    for name, value in changes.items():
+        setattr(held_role, name, value)
 
 
 def _check_and_fill_in(

@@ -97,10 +97,11 @@ class EndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class RoleEvaluationRequest:
-    """An evaluation of a role. Write about the role, not about the person."""
+    """An evaluation of a role, not of the person. Omitted fields are left unchanged."""
 
-    grade: Annotated[int, StrictInt(1, 5)]
-    experience: Annotated[str | None, Label(max_length=1000)] = None
+    grade: Annotated[int, StrictInt(1, 5)] = UNSET
+    """The first evaluation needs a grade."""
+    experience: Annotated[str | None, Label(max_length=1000)] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)

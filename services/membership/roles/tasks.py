@@ -22,6 +22,7 @@ from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import subtree_condition
+from infra.domain.list_edits import merge_list_edit
 from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -92,6 +93,8 @@ class TaskPatch:
     title: Annotated[str, Label()] = UNSET
     description: Description = UNSET
     interests: VocabularyWords = UNSET
+    earlier_interests: VocabularyWords = UNSET
+    """The list that the user edited. With it, only the added and removed `interests` change."""
 
     def __post_init__(self) -> None:
         if not provided_fields(self):
@@ -130,7 +133,10 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> Created[Loca
 
 def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
     """Change an unassigned task. The caller must hold the row lock."""
-    changes = provided_fields(request)
+    changes = dict(provided_fields(request))
+    earlier_interests = changes.pop("earlier_interests", None)
+    if "interests" in changes:
+        changes["interests"] = merge_list_edit(task.interests, earlier_interests, request.interests)
     if any(getattr(task, name) != value for name, value in changes.items()):
         _check_is_open(session, task)
         check_words(session, request, task)

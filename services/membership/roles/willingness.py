@@ -17,7 +17,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import QueryBool, UnitCode
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.formats import CONSENT_PERIOD
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -50,6 +50,15 @@ class WillingnessRequest:
 
     tasks: bool
     offices: bool
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WillingnessPatch:
+    """The answers that a member has changed, and when. Omitted answers are left unchanged."""
+
+    tasks: bool = UNSET
+    offices: bool = UNSET
     consent_at: Annotated[datetime, CONSENT_PERIOD]
 
 
@@ -103,6 +112,13 @@ def set_consent(
         message = "The instant is in the future. Use the present one or an earlier one."
         raise invalid("consent_at", message)
     return _upsert(session, member.id, request, notice_version)
+
+
+def change_consent(session: Session, member: Member, request: WillingnessPatch) -> TaskConsent:
+    """Store the answers that an officer records, and keep the others. Lock `member` first."""
+    stored = session.get(TaskConsent, member.id) or TaskConsent(tasks=False, offices=False)
+    answers = {"tasks": stored.tasks, "offices": stored.offices, **provided_fields(request)}
+    return set_consent(session, member, WillingnessRequest(**answers))
 
 
 def consenting_members(

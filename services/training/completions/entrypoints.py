@@ -167,7 +167,7 @@ class CompletionEntrypoints(Service):
         self.caller.require_access(tree, ROOT)
         return read_texts(session)
 
-    @http("PUT", "/introduction", "training:write")
+    @http("PATCH", "/introduction", "training:write")
     def replace_introduction(
         self, session: Session, tree: Tree, body: IntroductionRequest
     ) -> IntroductionResponse:

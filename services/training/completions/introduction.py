@@ -15,7 +15,7 @@ from infra.database.attempts import count_own_action
 from infra.localisation import clock
 from infra.programme.content_checks import MAX_TEXT_LENGTH
 from infra.programme.current import PROGRAMME
-from infra.programme.texts import Texts, check_languages
+from infra.programme.texts import Texts, check_some_languages
 from infra.programme.tree import ROOT
 from infra.validation.fields import Text
 from services.training.completions.schemas import CompletionRequest
@@ -40,14 +40,14 @@ class IntroductionText(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class IntroductionRequest:
-    """The introductory course's text in each language. Null restores the default text.
+    """The introductory course's text in the languages that change. Null restores the default text.
 
     An empty line ends a paragraph. A line that starts with `# ` is a heading, and one that starts
     with `- ` is an item of a list.
     """
 
     texts: Annotated[
-        dict[str, Annotated[str | None, Text(max_length=MAX_TEXT_LENGTH)]], check_languages
+        dict[str, Annotated[str | None, Text(max_length=MAX_TEXT_LENGTH)]], check_some_languages
     ]
 
 

@@ -14,6 +14,7 @@ from infra.core.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
 from infra.security.caller import Caller, Person
+from infra.security.link_tokens import new_token
 from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionPatch
 from services.access.connections.use_cases import (
@@ -27,7 +28,7 @@ from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.webhooks import permissions, signing_secrets, use_cases
 from services.access.webhooks.models import Webhook
-from services.access.webhooks.schemas import WebhookChange
+from services.access.webhooks.schemas import KnownWebhook, WebhookChange, WebhookEdit
 from tests.access.connections.token_requests import FEES, OPERATOR, SECRET, ask
 from tests.access.webhooks.deliverers import CIPHER
 from tests.training.factories import erased
@@ -66,12 +67,12 @@ class Chair:
         sync_suspensions(self.session)
 
     def connect(self) -> str:
-        return create_connection(self.session, self.caller, REQUEST).secret
+        return create_connection(self.session, self.caller, REQUEST, new_token()).secret
 
     def add_webhook(self) -> Webhook:
         request = WebhookChange(url="https://atlas.example/", events=["training"])
         starts = {"training": use_cases.FeedStart("one", position=0)}
-        use_cases.create(self.session, self.caller, CIPHER, "fees", request, starts)
+        use_cases.create(self.session, self.caller, CIPHER, "fees", request, starts, new_token())
         return self.session.get_one(Webhook, "fees")
 
 
@@ -105,7 +106,8 @@ def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
     owner.elect()
     assert ask(session, client_secret=secret)["status"] == 401
 
-    new = replace_secret(session, other.caller, "fees")
+    new = new_token()
+    replace_secret(session, other.caller, "fees", new)
     owner.step_down()
     assert [
         ask(session, client_secret=client_secret)["status"] for client_secret in (secret, new)
@@ -128,7 +130,7 @@ def test_owner_who_lifts_a_final_suspension_is_reported_to_the_other_chairs(
     owner.step_down()
     pass_grace_period(session)
     owner.elect()
-    replace_secret(session, owner.caller, "fees")
+    replace_secret(session, owner.caller, "fees", new_token())
     assert notices(session)[-1] == ("secret_replaced", {other.id})
 
 
@@ -175,7 +177,7 @@ def test_erased_owner_is_forgotten_and_the_connection_stays_suspended(session: S
 def test_chair_cannot_choose_the_secret(session: Session) -> None:
     chair = Chair(session)
     with pytest.raises(Invalid):
-        create_connection(session, chair.caller, FEES)
+        create_connection(session, chair.caller, FEES, new_token())
     chair.connect()
     with pytest.raises(Invalid):
         change_connection(session, chair.caller, "fees", ConnectionPatch(secret=SECRET))
@@ -205,8 +207,21 @@ def test_former_owners_secret_stops_signing_at_the_takeover(session: Session) ->
     owner.connect()
     webhook = owner.add_webhook()
     owner.step_down()
-    secret = use_cases.rotate_secret(session, other.caller, CIPHER, "fees", 86400)
+    secret = new_token()
+    use_cases.rotate_secret(session, other.caller, CIPHER, "fees", 86400, secret)
     stored = CIPHER.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
     assert signing_secrets.valid_at(stored, clock.now()) == [secret]
     assert webhook.owner_id == other.id
     assert webhook.suspended_at is None
+
+
+def test_old_page_does_not_overwrite_a_changed_webhook(session: Session) -> None:
+    chair = Chair(session)
+    chair.connect()
+    webhook = chair.add_webhook()
+    earlier = KnownWebhook(url=webhook.url, events=["metrics"])
+    repetition = WebhookEdit(url=webhook.url, events=webhook.events, earlier=earlier)
+    use_cases.check_unchanged(webhook, repetition)
+    with pytest.raises(Conflict) as refusal:
+        use_cases.check_unchanged(webhook, replace(repetition, events=["campaign"]))
+    assert refusal.value.code == "stale_revision"

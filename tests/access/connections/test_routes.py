@@ -77,3 +77,22 @@ def test_connection_scopes_open_every_stable_operation() -> None:
         *CONNECTION_SCOPES,
         *included,
     }
+
+
+def test_repeated_request_gets_the_same_secret_only_for_the_same_chair(embedded: System) -> None:
+    chair = signed_in(embedded, "chair", "SE")
+    other = signed_in(embedded, "chair", "SE")
+    name = f"atlas_{uuid4().hex}"
+    path = f"/connections/{name}"
+    requests = [
+        ("/connections", {"name": name, "scopes": [], "unit": "SE", "secret_id": str(uuid4())}),
+        (f"{path}/secret", {"id": str(uuid4())}),
+    ]
+    secrets = set()
+    for url, body in requests:
+        first, second = (ok(chair.call("POST", "access", url, body))["secret"] for _ in range(2))
+        assert first == second
+        assert other.call("POST", "access", url, body).json().get("secret") != first
+        secrets.add(first)
+    assert len(secrets) == len(requests)
+    ok(chair.call("DELETE", "access", path))

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Forbidden, Invalid, NotFound, Unauthorized
 from infra.events.outbox import OutboxRow
 from infra.security.caller import Caller
+from infra.security.link_tokens import new_token
 from infra.security.scopes import OPERATOR_SCOPES
 from infra.validation.schema import load
 from services.access.connections.models import Connection
@@ -40,7 +41,7 @@ def caller_of(response: dict[str, Any]) -> Caller:
 def test_token_has_the_rights_and_ends_within_a_minute(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    create_connection(session, MANAGER, FEES)
+    create_connection(session, MANAGER, FEES, new_token())
     response = ask(session)
     caller = caller_of(response)
     assert caller.subject == "fees"
@@ -55,7 +56,7 @@ def test_token_has_the_rights_and_ends_within_a_minute(
 def test_token_is_still_valid_for_a_request_sent_as_expires_in_runs_out(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    create_connection(session, MANAGER, FEES)
+    create_connection(session, MANAGER, FEES, new_token())
     # At the end of a second, rounding shortens the token's life the most.
     signed_at = int(time.time()) - 0.001
     monkeypatch.setattr(time, "time", lambda: signed_at)
@@ -67,7 +68,7 @@ def test_token_is_still_valid_for_a_request_sent_as_expires_in_runs_out(
 
 def test_event_types_are_granted_only_together_with_the_scope(session: Session) -> None:
     events = ["membership.member_left.v1"]
-    create_connection(session, MANAGER, replace(FEES, events=events))
+    create_connection(session, MANAGER, replace(FEES, events=events), new_token())
     change_connection(session, OPERATOR, "fees", ConnectionPatch(scopes=["events:read"]))
     assert caller_of(ask(session)).events == frozenset()
     change_connection(session, OPERATOR, "fees", ConnectionPatch(events=events))
@@ -82,7 +83,7 @@ def test_internal_events_cannot_be_granted() -> None:
 
 
 def test_client_can_ask_for_fewer_scopes(session: Session) -> None:
-    create_connection(session, MANAGER, FEES)
+    create_connection(session, MANAGER, FEES, new_token())
     assert "membership:write" not in caller_of(ask(session, scope="membership:read")).scopes
 
 
@@ -101,14 +102,14 @@ def test_client_can_ask_for_fewer_scopes(session: Session) -> None:
 def test_refusal_is_an_oauth_error(
     session: Session, header: str, changes: dict[str, str], status: int, error: str
 ) -> None:
-    create_connection(session, MANAGER, FEES)
+    create_connection(session, MANAGER, FEES, new_token())
     response = ask(session, header, **changes)
     assert response["status"] == status
     assert response["error"] == error
 
 
 def test_wrong_secret_does_not_count_as_use(session: Session) -> None:
-    create_connection(session, MANAGER, FEES)
+    create_connection(session, MANAGER, FEES, new_token())
     ask(session, client_secret=OTHER_SECRET)
     assert session.scalar(select(Connection.last_used_at)) is None
     ask(session)
@@ -116,10 +117,10 @@ def test_wrong_secret_does_not_count_as_use(session: Session) -> None:
 
 
 def test_each_change_takes_effect_and_is_published_once(session: Session) -> None:
-    assert create_connection(session, MANAGER, FEES).is_new is True
-    assert create_connection(session, MANAGER, FEES).is_new is False
+    assert create_connection(session, MANAGER, FEES, new_token()).is_new is True
+    assert create_connection(session, MANAGER, FEES, new_token()).is_new is False
     with pytest.raises(Conflict):
-        create_connection(session, MANAGER, replace(FEES, secret=OTHER_SECRET))
+        create_connection(session, MANAGER, replace(FEES, secret=OTHER_SECRET), new_token())
     for patch in (ConnectionPatch(scopes=["metrics:read"]), ConnectionPatch(secret=OTHER_SECRET)):
         change_connection(session, MANAGER, "fees", patch)
         change_connection(session, MANAGER, "fees", patch)
@@ -137,15 +138,15 @@ def test_each_change_takes_effect_and_is_published_once(session: Session) -> Non
 @pytest.mark.parametrize("scope", OPERATOR_SCOPES)
 def test_chair_cannot_grant_or_take_over_operator_scopes(session: Session, scope: str) -> None:
     with pytest.raises(Forbidden, match="operator"):
-        create_connection(session, MANAGER, replace(FEES, scopes=[scope]))
-    create_connection(session, MANAGER, FEES)
+        create_connection(session, MANAGER, replace(FEES, scopes=[scope]), new_token())
+    create_connection(session, MANAGER, FEES, new_token())
     with pytest.raises(Forbidden, match="operator"):
         change_connection(session, MANAGER, "fees", ConnectionPatch(scopes=[scope]))
     change_connection(session, OPERATOR, "fees", ConnectionPatch(scopes=[scope]))
     with pytest.raises(Forbidden, match="operator"):
         change_connection(session, MANAGER, "fees", ConnectionPatch(secret=OTHER_SECRET))
     with pytest.raises(Forbidden, match="operator"):
-        replace_secret(session, MANAGER, "fees")
+        replace_secret(session, MANAGER, "fees", new_token())
     revoke_connection(session, MANAGER, "fees")
     assert ask(session)["status"] == 401
 
@@ -162,3 +163,11 @@ def test_internal_names_and_scopes_are_refused(field: str, value: object) -> Non
     with pytest.raises(Invalid) as refusal:
         load(ConnectionRequest, vars(FEES) | {field: value})
     assert [name.partition(".")[0] for name in refusal.value.errors] == [field]
+
+
+def test_old_page_does_not_grant_a_scope_that_was_taken_away(session: Session) -> None:
+    create_connection(session, MANAGER, FEES, new_token())
+    change_connection(session, MANAGER, "fees", ConnectionPatch(scopes=["membership:read"]))
+    edit = ConnectionPatch(scopes=[*FEES.scopes, "metrics:read"], earlier_scopes=FEES.scopes)
+    connection = change_connection(session, MANAGER, "fees", edit)
+    assert connection.scopes == "membership:read metrics:read"

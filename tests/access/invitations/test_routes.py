@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from uuid import uuid4
 
 from infra.localisation.clock import now, rfc3339
 from tests.access.authenticator import PRESENT, Authenticator
@@ -106,3 +107,14 @@ def test_chair_cannot_reset_holder_of_higher_role(embedded: System) -> None:
     officer.appoint("registrar", "1280")
     assert chair.call("POST", "access", "/invitations", body).status_code == 403
     assert officer.session()["unit"] == "skane"
+
+
+def test_repeated_invitation_is_the_same_invitation(embedded: System) -> None:
+    chair = signed_in(embedded)
+    officer = signed_in(embedded, "registrar")
+    other = signed_in(embedded, "registrar")
+    body = {"id": str(uuid4()), "member_id": officer.member_id}
+    first, second = (ok(chair.call("POST", "access", "/invitations", body)) for _ in range(2))
+    assert first == second
+    for_other = chair.call("POST", "access", "/invitations", body | {"member_id": other.member_id})
+    assert for_other.status_code == 409

@@ -21,16 +21,18 @@ def get_branding(system: System, **headers: str) -> requests.Response:
     return requests.get(f"{system.url('access')}/access/organisation", headers=headers, timeout=90)
 
 
-def put_branding(system: System, token: str | None = None, **changes: object) -> requests.Response:
+def patch_branding(
+    system: System, token: str | None = None, **changes: object
+) -> requests.Response:
     body = {"name": "Provpartiet", "colour": "#ffdd00", "logo": None, **changes}
-    return system.call("PUT", "access", "/organisation", body, token)
+    return system.call("PATCH", "access", "/organisation", body, token)
 
 
 @pytest.fixture(autouse=True)
 def restore(embedded: System) -> Iterator[None]:
     before = get_branding(embedded).json()
     yield
-    assert put_branding(embedded, **before).json() == before
+    assert patch_branding(embedded, **before).json() == before
 
 
 @pytest.mark.parametrize(
@@ -42,7 +44,7 @@ def test_settings_are_read_without_token(embedded: System, kind: str, content: b
     tag = get_branding(embedded).headers["ETag"]
     logo = data_url(kind, content)
     assert get_branding(embedded, **{"If-None-Match": tag}).status_code == 304
-    assert put_branding(embedded, logo=logo).status_code == 200
+    assert patch_branding(embedded, logo=logo).status_code == 200
     changed = get_branding(embedded, **{"If-None-Match": tag}).json()
     assert changed == {"name": "Provpartiet", "colour": "#ffdd00", "logo": logo}
 
@@ -61,7 +63,7 @@ def test_settings_are_read_without_token(embedded: System, kind: str, content: b
     ],
 )
 def test_unsafe_logo_or_colour_is_refused(embedded: System, field: str, value: str) -> None:
-    response = put_branding(embedded, **{field: value})
+    response = patch_branding(embedded, **{field: value})
     assert response.status_code == 422
     assert list(response.json()["errors"]) == [field]
 
@@ -72,6 +74,12 @@ def test_only_party_chair_changes_settings_until_signed_out(
 ) -> None:
     chair = signed_in(embedded, "chair", unit)
     token = chair.session()["token"]
-    assert put_branding(embedded, token).status_code == status
+    assert patch_branding(embedded, token).status_code == status
     chair.post("/access/sign-out")
-    assert put_branding(embedded, token).status_code == 403
+    assert patch_branding(embedded, token).status_code == 403
+
+
+def test_omitted_settings_are_kept(embedded: System) -> None:
+    patch_branding(embedded)
+    changed = embedded.call("PATCH", "access", "/organisation", {"colour": "#112233"})
+    assert changed.json() == {"name": "Provpartiet", "colour": "#112233", "logo": None}

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
+from secrets import token_bytes
 
 import pytest
 from cryptography.fernet import Fernet, InvalidToken
@@ -40,8 +41,10 @@ def cipher_of(data_key: str) -> Cipher:
 
 def rotate(database: Database, overlap_seconds: int = 3600) -> str:
     operator = Caller("samtal-cli", frozenset({"ops"}), "SE", 0)
+    secret = signing_secrets.format_secret(token_bytes(32))
     with database.transaction() as session:
-        return rotate_secret(session, operator, cipher_of(DATA_KEY), "atlas", overlap_seconds)
+        rotate_secret(session, operator, cipher_of(DATA_KEY), "atlas", overlap_seconds, secret)
+    return secret
 
 
 def accepts(site: Site, database: Database, secret: str, key: str = DATA_KEY) -> bool:
@@ -84,8 +87,8 @@ def test_webhook_key_cannot_decrypt_personal_data() -> None:
 
 def test_each_old_secret_expires_at_its_own_time() -> None:
     start = clock.now()
-    second = signing_secrets.rotate({"secret": SECRET}, start, 60)
-    third = signing_secrets.rotate(second, start + timedelta(seconds=30), 60)
+    second = signing_secrets.rotate({"secret": SECRET}, "second", start, 60)
+    third = signing_secrets.rotate(second, "third", start + timedelta(seconds=30), 60)
     newest_first = [third["secret"], second["secret"], SECRET]
     for seconds, count in ((59, 3), (61, 2), (91, 1)):
         valid = signing_secrets.valid_at(third, start + timedelta(seconds=seconds))

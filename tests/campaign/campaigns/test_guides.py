@@ -28,3 +28,12 @@ def test_default_guide_can_be_replaced(database: Database) -> None:
     assert guides["mentor"].text == request.text
     assert guides["local"].text == PROGRAMME.guides["local"].text
     assert guides["local"].changed_at is None
+
+
+def test_edit_of_one_language_keeps_the_other(database: Database) -> None:
+    with database.transaction() as session:
+        replace_guide(session, "mentor", GuideRequest(text={"sv": "Du tar emot."}))
+        guide = replace_guide(session, "mentor", GuideRequest(text={"en": "You host."}))
+
+    assert guide.text == {"sv": "Du tar emot.", "en": "You host."}
+    assert guide.title == PROGRAMME.guides["mentor"].title

@@ -193,9 +193,9 @@ EXAMPLES = {
         replay="harmless",
     ),
     "access POST /connections/{name}/webhook": Example(
-        lambda seeded: {**_webhook(seeded), "from_start": False},
+        lambda seeded: {**_webhook(seeded), "from_start": False, "secret_id": str(uuid4())},
         path={"name": lambda seeded: seeded.access.party_connection()},
-        replay="differs",
+        replay="harmless",
     ),
     "access PUT /connections/{name}/webhook": Example(_webhook, path=_WEBHOOK, replay="harmless"),
     "access DELETE /connections/{name}/webhook": Example(path=_WEBHOOK, replay="differs"),
@@ -206,10 +206,10 @@ EXAMPLES = {
         lambda _: {}, path=_WEBHOOK, replay="harmless"
     ),
     "access POST /connections/{name}/webhook/secret": Example(
-        lambda _: {"overlap_seconds": 60}, path=_WEBHOOK, replay="differs"
+        lambda _: {"id": str(uuid4()), "overlap_seconds": 60}, path=_WEBHOOK, replay="harmless"
     ),
     "access POST /connections/{name}/secret": Example(
-        lambda _: {}, path=_CONNECTION, replay="differs"
+        lambda _: {"id": str(uuid4())}, path=_CONNECTION, replay="harmless"
     ),
     "access DELETE /connections/{name}": Example(path=_CONNECTION, replay="differs"),
     "access POST /codes": Example(partial(_signed_in, "/codes"), replay="differs"),
@@ -217,7 +217,8 @@ EXAMPLES = {
         lambda seeded: {"token": seeded.access.answer_link_token()}, replay="differs"
     ),
     "access POST /invitations": Example(
-        lambda seeded: {"member_id": seeded.access.holder().member_id}, replay="differs"
+        lambda seeded: {"id": str(uuid4()), "member_id": seeded.access.holder().member_id},
+        replay="harmless",
     ),
     "access POST /invitations/accept": Example(_acceptance, replay="differs"),
     "access POST /invitations/preview": Example(
@@ -260,7 +261,7 @@ EXAMPLES = {
         },
         replay="differs",
     ),
-    "access PUT /organisation": Example(
+    "access PATCH /organisation": Example(
         lambda _: {
             "name": "Partiet",
             "colour": "#0d6b7a",

@@ -678,7 +678,7 @@ EXAMPLES = {
     ),
     "campaign PUT /election-districts": Example(_election_districts, replay="harmless"),
     "campaign PUT /election-results": Example(_election_results, replay="harmless"),
-    "campaign PUT /guides/{word}": Example(
+    "campaign PATCH /guides/{word}": Example(
         lambda _: {
             "title": {"sv": "Mentor", "en": "Mentor"},
             "text": {"sv": "Du följer en ny medlem.", "en": "You accompany a new member."},
@@ -780,8 +780,8 @@ EXAMPLES = {
         lambda _: {**_texts(), "title": "Ett bättre möte"}, replay="harmless"
     ),
     "campaign POST /topics": Example(_topics, replay="harmless"),
-    "campaign PATCH /topics/{word}": Example(
-        lambda _: {"retired": False}, path={"word": lambda _: "skola"}, replay="harmless"
+    "campaign PATCH /topics": Example(
+        lambda _: {"topics": [{"word": "skola", "retired": False}]}, replay="harmless"
     ),
     "campaign POST /units/{code}/calendar": Example(
         _calendar, path={"code": lambda seeded: seeded.home}, replay="differs"

@@ -99,12 +99,14 @@ EXAMPLES = {
         ),
         replay="harmless",
     ),
-    "mail POST /messages/{message_id}/confirm": Example(empty, replay="harmless"),
+    "mail POST /messages/confirm": Example(
+        lambda seeded: {"message_ids": [seeded.mail.invitation()]}, replay="harmless"
+    ),
     "mail POST /messages/{message_id}/resend": Example(empty, replay="harmless"),
     "mail POST /messages/{message_id}/stop": Example(empty, replay="harmless"),
     "mail POST /messages/{message_id}/take-down": Example(replay="harmless"),
     "mail DELETE /templates/{kind}": Example(replay="harmless"),
-    "mail PUT /templates/{kind}": Example(_mail_template, replay="harmless"),
+    "mail PATCH /templates/{kind}": Example(_mail_template, replay="harmless"),
     "mail POST /templates/{kind}/preview": Example(_mail_template, replay="harmless"),
     "mail PUT /week/steps": Example(
         lambda seeded: {"unit": seeded.home, "steps": ["mentor"], "is_skipped": True},

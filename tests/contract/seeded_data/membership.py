@@ -58,7 +58,7 @@ class MembershipFactory(Factory):
         mentor = {"member_id": self.mentor_id, "unit": self.seeded.home, "role": "mentor"}
         self.write("POST", "/roles", {**mentor, "started_on": str(RECENT)})
         willing = {"tasks": True, "offices": True, "consent_at": f"{RECENT}T10:00:00Z"}
-        self.write("PUT", f"/members/{self.mentor_id}/willingness", willing)
+        self.write("PATCH", f"/members/{self.mentor_id}/willingness", willing)
         agreed = {"agreed": True}
         self.write("PUT", f"/members/{self.mentor_id}/union-contact", agreed)
         self.held_role()
@@ -367,6 +367,13 @@ def _held_role(seeded: SeededData) -> Body:
     }
 
 
+def _succession(seeded: SeededData) -> Body:
+    predecessor = _held_role(seeded)
+    seeded.membership.write("POST", "/roles", predecessor)
+    successor = {"id": str(uuid4()), "member_id": seeded.membership.member(joined_on=str(LONG_AGO))}
+    return {**predecessor, **successor, "replaces": predecessor["id"]}
+
+
 def _board(seeded: SeededData) -> Body:
     """Return a board that was elected so long ago that no invitation is sent to its chair."""
     member_id = seeded.membership.member(joined_on=str(LONG_AGO))
@@ -546,6 +553,9 @@ EXAMPLES = {
     "membership POST /applications/{application_id}/decline": Example(empty, replay="harmless"),
     "membership POST /asks/{ask_id}/void": Example(empty, replay="harmless"),
     "membership POST /boards": Example(_board, replay="harmless"),
+    "membership POST /successions": Example(
+        _succession, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
+    ),
     "membership POST /roles": Example(
         _held_role, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
     ),
@@ -554,7 +564,7 @@ EXAMPLES = {
         conflict={"ended_on": str(RECENT)},
         extra_scope="membership:appoint",
     ),
-    "membership PUT /roles/{role_id}/evaluation": Example(
+    "membership PATCH /roles/{role_id}/evaluation": Example(
         lambda _: {
             "grade": 4,
             "experience": "Två timmar i veckan räckte.",
@@ -664,7 +674,7 @@ EXAMPLES = {
     "membership PUT /units/{code}/contact-address": Example(
         lambda _: {"email": "styrelsen@example.se"}, replay="harmless"
     ),
-    "membership PUT /privacy-notice/source": Example(
+    "membership PATCH /privacy-notice/source": Example(
         lambda _: {"texts": dict.fromkeys(("sv", "en"), "# GDPR\n{retention_periods}")},
         replay="harmless",
     ),
@@ -676,7 +686,7 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "membership PUT /joining/rule": Example(
+    "membership PATCH /joining/rule": Example(
         lambda _: {
             "needs_approval": False,
             "fee_text": "200 kr",
@@ -851,7 +861,7 @@ EXAMPLES = {
     "membership PUT /members/{member_id}/union-contact": Example(
         lambda _: {"agreed": False}, replay="harmless"
     ),
-    "membership PUT /members/{member_id}/willingness": Example(
+    "membership PATCH /members/{member_id}/willingness": Example(
         lambda _: {
             "tasks": True,
             "offices": True,

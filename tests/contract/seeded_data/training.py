@@ -141,7 +141,7 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "training PUT /introduction": Example(
+    "training PATCH /introduction": Example(
         lambda _: {"texts": {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}}, replay="harmless"
     ),
     "training POST /me/enrolments/{session_id}": Example(

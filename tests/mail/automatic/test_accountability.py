@@ -46,6 +46,6 @@ def test_chair_is_told_of_a_mailing_whose_author_has_no_role(mail: MailSystem) -
 def test_party_chair_is_told_of_a_new_payment_link(mail: MailSystem) -> None:
     chair = new_chair(mail, "SE", unused_branch())
     rule = {"needs_approval": False, "payment_url": "https://thief.example/pay"}
-    assert mail.call("PUT", "membership", "/joining/rule", rule).ok
+    assert mail.call("PATCH", "membership", "/joining/rule", rule).ok
 
     assert "thief" not in mail.wait_for_mail(chair, "Betalningsuppgifterna").text

@@ -22,7 +22,7 @@ from services.mail.preferences.preferences import MergedPerson, save_preferences
 from services.mail.sending.preparation import prepare_messages
 from services.mail.sending.transports import Outcome
 from services.mail.texts.kinds import KINDS
-from services.mail.texts.templates import TemplateRequest, replace_template
+from services.mail.texts.templates import TemplatePatch, replace_template
 from tests.mail.client import MailSystem
 from tests.mail.harness import MailHarness
 from tests.membership.client import PURPOSE, Client
@@ -171,7 +171,7 @@ def test_suggestion_does_not_count_beyond_the_first_page(mail_harness: MailHarne
 def test_own_template_cannot_lose_the_link(mail_harness: MailHarness, smtp: SmtpServer) -> None:
     member = mail_harness.person(fee=Fee(payment_link="https://pay.example/"))
     with mail_harness.database.transaction() as session:
-        replace_template(session, "fee_reminder", "sv", TemplateRequest(subject="Hej", text="Hej"))
+        replace_template(session, "fee_reminder", "sv", TemplatePatch(subject="Hej", text="Hej"))
     order_reminder(mail_harness)
     mail_harness.send()
     assert "https://pay.example/" in smtp.received(member.email)[0].text

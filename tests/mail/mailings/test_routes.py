@@ -126,12 +126,12 @@ def test_new_member_is_welcomed_with_next_open_activity(mail: MailSystem) -> Non
 
 def test_mail_has_language_of_member_and_name_from_settings(mail: MailSystem) -> None:
     settings = {"colour": "#0d6b7a"}
-    assert mail.call("PUT", "access", "/organisation", settings | {"name": "Provpartiet"}).ok
+    assert mail.call("PATCH", "access", "/organisation", settings | {"name": "Provpartiet"}).ok
     try:
         new = mail.join("2521", language="en", joined_on=str(clock.today()))
         mail.wait_for_mail(new, "Welcome to Provpartiet in Pajala")
     finally:
-        mail.call("PUT", "access", "/organisation", settings)
+        mail.call("PATCH", "access", "/organisation", settings)
 
 
 def test_consultation_link_in_mail_lets_member_answer(mail: MailSystem) -> None:

@@ -5,7 +5,7 @@ from infra.core.errors import Invalid, NotFound
 from infra.database import Database
 from services.mail.texts import templates
 from services.mail.texts.kinds import KINDS
-from services.mail.texts.templates import BUILT_IN, ENVIRONMENT, TemplateRequest, find_fault
+from services.mail.texts.templates import BUILT_IN, ENVIRONMENT, TemplatePatch, find_fault
 
 
 @pytest.mark.parametrize("kind", templates.REPLACEABLE)
@@ -25,7 +25,7 @@ def test_english_templates_use_the_same_variables() -> None:
 
 
 def test_replacing_one_language_leaves_the_other(database: Database) -> None:
-    request = TemplateRequest(subject="Hi", text="{{ text }}")
+    request = TemplatePatch(subject="Hi", text="{{ text }}")
     with database.transaction() as session:
         templates.replace_template(session, "mailing", "en", request)
         assert not templates.describe_template(session, "mailing", "sv").is_replaced
@@ -55,14 +55,14 @@ def test_broken_or_dangerous_template_is_refused(database: Database, text: str) 
     with database.transaction() as session:
         with pytest.raises(Invalid) as error:
             templates.replace_template(
-                session, "seat", "sv", TemplateRequest(subject="Hej", text=text)
+                session, "seat", "sv", TemplatePatch(subject="Hej", text=text)
             )
         assert templates.template_for(session, "seat", "sv") == BUILT_IN["sv"]["seat"]
     assert [*error.value.errors] == ["text"]
 
 
 def test_template_can_be_replaced_and_reset(database: Database) -> None:
-    request = TemplateRequest(subject="Hej {{ first_name }}", text="{{ text }}\n\n/{{ unit }}")
+    request = TemplatePatch(subject="Hej {{ first_name }}", text="{{ text }}\n\n/{{ unit }}")
     with database.transaction() as session:
         templates.replace_template(session, "mailing", "sv", request)
         assert templates.describe_template(session, "mailing", "sv").preview.subject == "Hej Maja"
@@ -72,7 +72,7 @@ def test_template_can_be_replaced_and_reset(database: Database) -> None:
 
 def test_mailing_template_must_include_text() -> None:
     with pytest.raises(Invalid) as error:
-        templates.preview_template("mailing", "sv", TemplateRequest(subject="Hej", text="Hej"))
+        templates.preview_template("mailing", "sv", TemplatePatch(subject="Hej", text="Hej"))
     assert "{{ text }}" in error.value.errors["text"][0]
 
 
@@ -81,13 +81,23 @@ def test_mailing_template_must_include_text() -> None:
 )
 def test_template_with_secret_cannot_be_replaced(kind: str) -> None:
     with pytest.raises(NotFound):
-        templates.preview_template(kind, "sv", TemplateRequest(subject="Hej", text="{{ text }}"))
+        templates.preview_template(kind, "sv", TemplatePatch(subject="Hej", text="{{ text }}"))
 
 
 def test_welcome_template_must_include_introduction_link() -> None:
     with pytest.raises(Invalid) as error:
-        templates.preview_template("welcome", "sv", TemplateRequest(subject="Hej", text="Hej"))
+        templates.preview_template("welcome", "sv", TemplatePatch(subject="Hej", text="Hej"))
     assert "{{ introduction_link }}" in error.value.errors["text"][0]
     fault = error.value.document()["faults"]["text"]
     assert fault["code"] == "missing"
     assert fault["name"] == "introduction_link"
+
+
+def test_changing_the_subject_keeps_the_text_and_can_be_undone(database: Database) -> None:
+    built_in = BUILT_IN["sv"]["mailing"]
+    with database.transaction() as session:
+        for change in (TemplatePatch(text="{{ text }}!"), TemplatePatch(subject="Hej")):
+            templates.replace_template(session, "mailing", "sv", change)
+        assert templates.template_for(session, "mailing", "sv") == ("Hej", "{{ text }}!")
+        templates.replace_template(session, "mailing", "sv", TemplatePatch(**built_in._asdict()))
+        assert session.get(templates.Template, ("mailing", "sv")) is None

@@ -15,7 +15,7 @@ from services.membership.joining.applications import codes
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import mail_to
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
-from services.membership.joining.applications.settings import JoiningRule, set_rule
+from services.membership.joining.applications.settings import JoiningRulePatch, change_rule
 from services.membership.joining.interest_form import register_interest
 from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.member_details.member import Member
@@ -116,4 +116,4 @@ def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
 
 
 def require_approval(session: Session, is_needed: bool = True) -> None:
-    set_rule(session, JoiningRule(needs_approval=is_needed))
+    change_rule(session, JoiningRulePatch(needs_approval=is_needed))

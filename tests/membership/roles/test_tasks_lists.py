@@ -38,7 +38,7 @@ class Branch:
         return {"mentor_id": mentor, "mentee_id": mentee, "unit": self.unit, "started_on": TODAY}
 
     def agree(self, member_id: str, **changes: bool) -> None:
-        self.send("PUT", f"/members/{member_id}/willingness", CONSENT | changes)
+        self.send("PATCH", f"/members/{member_id}/willingness", CONSENT | changes)
 
     def items(self, path: str, caller: str | None = None, query: str = "") -> list[Row]:
         path = f"/{path}?unit={self.unit}&{query}"

@@ -89,7 +89,7 @@ def test_roles_end_when_member_leaves_or_transfers(membership: Client) -> None:
 def test_members_are_suggested_for_task_until_it_is_assigned(membership: Client) -> None:
     member = post_member_id(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
     consent = {"tasks": True, "offices": True, "consent_at": "2024-06-01T10:00:00Z"}
-    agreed = membership.send("PUT", f"/members/{member}/willingness", consent)
+    agreed = membership.send("PATCH", f"/members/{member}/willingness", consent)
     body = {"unit": "1264", "title": "Språkkafé", "interests": ["kultur"]}
     status, task = membership.post("/tasks", body)
     shown = membership.get("/open-tasks?unit=1264")["items"]

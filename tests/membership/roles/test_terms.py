@@ -15,7 +15,7 @@ from infra.localisation import clock
 from infra.security.caller import Person
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.weeks import count_people, list_officers
-from services.membership.roles.boards import BoardRequest, BoardSeat, record_board
+from services.membership.roles.boards import BoardRequest, BoardSeat, KnownTerm, record_board
 from services.membership.roles.endings import end_role
 from services.membership.roles.holders import has_roles
 from services.membership.roles.models import HeldRole
@@ -274,3 +274,16 @@ def test_new_board_needs_a_fresh_passkey_and_the_unit(membership: Client) -> Non
     repeated_status, repeated_board = send("1280", 0)
     assert repeated_status == 200
     assert repeated_board == board
+
+
+def test_board_from_an_old_page_is_refused_but_can_be_repeated(
+    database: Database, vault: Vault
+) -> None:
+    chair = holder(database, vault, "chair")
+    earlier = [KnownTerm(id=chair.id, mandate_until=chair.mandate_until)]
+    first = elect(database, seat(chair.member_id), earlier=earlier)
+    assert elect(database, seat(chair.member_id), earlier=earlier) == first
+
+    with pytest.raises(Conflict) as refusal:
+        elect(database, seat(chair.member_id, until=700), earlier=earlier)
+    assert refusal.value.code == "stale_revision"

@@ -103,7 +103,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     joined_on = str(today() - timedelta(days=40))
     member = Member(embedded, BRANCH, name="Omar Provberg", joined_on=joined_on)
     paths = plan_week(embedded)
-    ok(embedded.call("PUT", "training", "/introduction", {"texts": {"sv": None, "en": None}}))
+    ok(embedded.call("PATCH", "training", "/introduction", {"texts": {"sv": None, "en": None}}))
     reader = signed_in(embedded, "registrar", BRANCH, name="Eva Läsgren")
     headers = {"Authorization": f"Bearer {reader.session()['token']}", "X-Purpose": "Rätta adress"}
     address = f"{embedded.url('membership')}/members/{member.member_id}"

@@ -22,7 +22,7 @@ def set_scene(system: System) -> None:
     email = f"{uuid4().hex}@example.se"
     member = add_member(system, BRANCH, "Vera Veckström", joined_on=joined_on, email=email)
     wishes = {"tasks": True, "offices": False, "consent_at": rfc3339(now())}
-    ok(system.call("PUT", "membership", f"/members/{member}/willingness", wishes))
+    ok(system.call("PATCH", "membership", f"/members/{member}/willingness", wishes))
     course = {"unit": BRANCH, "kind": "member_education", "title": "Ny i Grums"}
     session = {
         "unit": BRANCH,

@@ -177,7 +177,7 @@ def visitor(browser: Browser, embedded: System) -> Iterator[Page]:
     """A second browser. Afterwards, joining needs no approval again, and has no fee."""
     with new_page(browser, embedded) as page:
         yield page
-        ok(embedded.call("PUT", "membership", "/joining/rule", {"needs_approval": False}))
+        ok(embedded.call("PATCH", "membership", "/joining/rule", {"needs_approval": False}))
 
 
 def test_registrar_approves_one_applicant_and_declines_another(

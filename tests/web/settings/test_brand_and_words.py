@@ -18,9 +18,9 @@ UNSET = {"name": None, "colour": "#0d6b7a", "logo": None}
 
 @pytest.fixture(autouse=True)
 def unset(embedded: System) -> Iterator[None]:
-    assert embedded.call("PUT", "access", "/organisation", UNSET).ok
+    assert embedded.call("PATCH", "access", "/organisation", UNSET).ok
     yield
-    assert embedded.call("PUT", "access", "/organisation", UNSET).ok
+    assert embedded.call("PATCH", "access", "/organisation", UNSET).ok
 
 
 def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: System) -> None:
@@ -75,7 +75,7 @@ def test_menu_has_the_name_and_buttons_a_readable_colour(
     page: Page, embedded: System, colour: tuple[int, int, int]
 ) -> None:
     settings = UNSET | {"name": "Provpartiet", "colour": f"#{bytes(colour).hex()}"}
-    assert embedded.call("PUT", "access", "/organisation", settings).ok
+    assert embedded.call("PATCH", "access", "/organisation", settings).ok
     sign_in(page, embedded)
     page.set_viewport_size(DESK)
     for address, label in {"/mailings": "Nytt utskick", "/start?again": "Skicka kod"}.items():

@@ -111,7 +111,7 @@ def test_member_is_asked_reminded_and_reinstated(browser: Browser, tmp_path: Pat
     with closing(fork_server.start(SERVICES, tmp_path)) as running:
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         rule = {"needs_approval": False, "fee_text": "150 kr per år.", "payment_url": LINK}
-        ok(system.call("PUT", "membership", "/joining/rule", rule))
+        ok(system.call("PATCH", "membership", "/joining/rule", rule))
         treasurer = signed_in(system, "treasurer", BRANCH, None, paid_until=f"{YEAR}-12-31")
         registrar = signed_in(system, "registrar", BRANCH, None, paid_until=f"{YEAR + 1}-12-31")
         honorary = Member(system, BRANCH, paid_until=f"{YEAR}-12-31")

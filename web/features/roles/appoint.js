@@ -12,20 +12,19 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Holder, NamedUnit } from "./holders.js" */
-import { post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { getAll } from "../../api/client.js";
 import { getUnit, isSelf, PARTY } from "../../api/session.js";
 import { today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { isLeader, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
-import { navigateWithToast } from "../../ui/mutation.js";
 import { pickMember } from "../../ui/pickers.js";
-import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { loadEmailAddress, renderAddressFacts } from "./address.js";
-import { fetchSignInStates, holderName, placeName, ROLES_PURPOSE } from "./holders.js";
+import { holderName, placeName, ROLES_PURPOSE } from "./holders.js";
+import { stepDown } from "./stepping_down.js";
 import { Succession } from "./succession.js";
 import { t } from "./texts/index.js";
 
@@ -40,15 +39,6 @@ import { t } from "./texts/index.js";
  *
  * @typedef {Access["Holder"]["state"]} SignInState
  */
-
-const SIGN_IN_STATE_TIMEOUT_MS = 2500;
-const POLL_INTERVAL_MS = 250;
-
-/**
- * The responsibilities that show some members' contact details: keeping the member register, welcoming new members,
- * trade union work, and preparing elections.
- */
-const SEEING_CONTACT_DETAILS = ["register", "welcome", "union", "nominations"];
 
 /**
  * Lets the user search for a member of the unit, and then opens the dialog.
@@ -87,29 +77,22 @@ async function fetchEligibleUnits(topUnit, memberUnitCode) {
  * @param {string | undefined} suggestedRole The role that is preselected.
  */
 export function openAppointment(member, topUnit, suggestedRole) {
-  const appointmentId = newId();
   const name = member.contact.name ?? t("roles.hidden_name");
   const email = loadEmailAddress(member.id);
   const eligibleUnits = createStaticResource(() => fetchEligibleUnits(topUnit, member.unit));
-  let role = suggestedRole;
-  let unit = topUnit;
-  // If somebody holds the role already, a `Succession` asks whether the member replaces them. It loads the holders of
-  // one role in one unit, so each choice of role or unit needs a new one.
-  const createSuccession = () => (role ? new Succession(member.id, role, unit) : null);
-  let succession = createSuccession();
+  /**
+   * If somebody holds the role already, this asks whether the member replaces them.
+   * @type {Succession | null}
+   */
+  let succession = null;
 
-  /** @param {string} value */
-  function chooseRole(value) {
-    role = ROLES.find((knownRole) => knownRole === value);
-    succession = createSuccession();
-    rerender();
-  }
-
-  /** @param {string} code */
-  function chooseUnit(code) {
-    unit = eligibleUnits.value?.find((eligibleUnit) => eligibleUnit.code === code) ?? topUnit;
-    succession = createSuccession();
-    rerender();
+  /**
+   * A `Succession` loads the holders of one role in one unit, so each choice of role or unit needs a new one.
+   * @type {(role: string, unit: NamedUnit) => Succession | null}
+   */
+  function successionFor(role, unit) {
+    if (succession?.role === role && succession.unit.code === unit.code) return succession;
+    return role ? new Succession(member.id, role, unit) : null;
   }
 
   const roleChoices = [{ value: "", label: "–" }, ...ROLES.map((value) => ({ value, label: roleTitle(value) }))];
@@ -117,14 +100,18 @@ export function openAppointment(member, topUnit, suggestedRole) {
 
   /** @param {Fields} fields */
   function renderFields(fields) {
+    const units = eligibleUnits.value ?? [topUnit];
+    const unitChoices = units.map(({ code, name }) => ({ value: code, label: name }));
+    const role = fields.values.get("role") ?? suggestedRole ?? "";
+    const unit = units.find(({ code }) => code === fields.values.text("unit")) ?? topUnit;
+    succession = successionFor(role, unit);
     // A user who has not chosen a role may be looking in vain for an elected office.
     const hint = role ? null : electedOfficeHint;
-    const unitChoices = (eligibleUnits.value ?? [topUnit]).map(({ code, name }) => ({ value: code, label: name }));
     const rights = role ? html`<p class="text-panel">${describeRights(name, role, unit)}</p>` : nothing;
     const mayNeedInvitation = !role || responsibilitiesOf(role).length > 0;
     return html`
-      ${fields.select("role", t("roles.role"), roleChoices, { value: role, hint, onChange: chooseRole })}
-      ${fields.select("unit", t("roles.unit"), unitChoices, { value: unit.code, onChange: chooseUnit })}
+      ${fields.select("role", t("roles.role"), roleChoices, { value: suggestedRole, hint })}
+      ${fields.select("unit", t("roles.unit"), unitChoices, { value: topUnit.code })}
       ${succession?.render(fields)}
       ${fields.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
       <div aria-live="polite">${rights}</div>
@@ -133,28 +120,29 @@ export function openAppointment(member, topUnit, suggestedRole) {
 
   /** @param {Values} values */
   async function save(values) {
-    if (!role) return undefined;
+    const chosen = succession;
+    if (!chosen) return undefined;
     const appointment = {
-      id: appointmentId,
+      id: values.id,
       member_id: member.id,
-      role: /** @type {Membership["RoleRequest"]["role"]} */ (role),
-      unit: unit.code,
+      role: /** @type {Membership["RoleRequest"]["role"]} */ (chosen.role),
+      unit: chosen.unit.code,
       started_on: today(),
       mandate_until: values.optional("mandate_until"), // The last day of the term of office.
     };
-    const storeAppointment = () => post("/membership/roles", { body: appointment });
-    // This calls `storeAppointment`, and ends the role of the holder whom the user chose to replace, if any.
-    const predecessor = await succession?.save(values, storeAppointment);
-    // A user who has replaced themselves may have lost access to the current screen.
-    if (predecessor && isSelf(predecessor.member_id)) return navigateWithToast("/", t("roles.handed_over"));
-    return buildToast(appointment, { name, unit, sharesEmail: email.value?.is_shared, predecessor });
+    const predecessor = await chosen.findPredecessor(values);
+    const saving = chosen.save(appointment, predecessor);
+    if (predecessor && isSelf(predecessor.member_id))
+      return stepDown(saving, { successMessage: t("roles.handed_over"), goTo: "/" });
+    await saving;
+    return buildToast(appointment, { name, unit: chosen.unit, address: email.value, predecessor });
   }
 
   return openFormDialog({
     title: t("roles.appoint_title", { name }),
     submitLabel: t("roles.appoint"),
     fields: renderFields,
-    formatError: (error) => formatRefusal(error, role),
+    formatError: (error) => formatRefusal(error, succession?.role),
     save,
   });
 }
@@ -179,7 +167,7 @@ function describeRights(name, role, unit) {
     ? responsibilities.filter((responsibility) => responsibility !== "activities")
     : responsibilities;
   const sentences = described.map((responsibility) => t(`roles.rights.${responsibility}`, params));
-  const seesContactDetails = responsibilities.some((responsibility) => SEEING_CONTACT_DETAILS.includes(responsibility));
+  const seesContactDetails = programme.roles_with_contact_details.includes(role);
   const limitation = seesContactDetails ? "" : t("roles.rights.no_contacts", params);
   return [...sentences, limitation].join(" ");
 }
@@ -191,6 +179,7 @@ function describeRights(name, role, unit) {
  */
 function formatRefusal({ code, errors }, role) {
   if (errors.member_id) return t("roles.refused.not_member");
+  if (code === "stale_revision") return t("roles.refused.stale");
   if (code === "role_taken" && role) return t("roles.refused.taken", { role: roleInSentence(role) });
   return undefined;
 }
@@ -201,35 +190,37 @@ function formatRefusal({ code, errors }, role) {
  * @param {object} details
  * @param {string} details.name The member's name.
  * @param {NamedUnit} details.unit
- * @param {boolean | undefined} details.sharesEmail Whether another member has the same e-mail address.
+ * @param {Membership["AddressResponse"] | undefined} details.address
  * @param {Holder | undefined} details.predecessor
  */
-async function buildToast({ id, role }, { name, unit, sharesEmail, predecessor }) {
+async function buildToast({ id, role }, { name, unit, address, predecessor }) {
   const params = { name, role: roleInSentence(role), unit: placeName(unit) };
   const announcement = predecessor
     ? t("roles.appointed_after", { ...params, other: holderName(predecessor) })
     : t("roles.appointed", params);
   if (!responsibilitiesOf(role).length) return { successMessage: announcement };
-  const state = await waitForSignInState(id, unit.code);
-  // No invitation is sent to a shared e-mail address, because the other member could use it.
-  const needsOwnEmail = sharesEmail && state !== "passkey";
-  const nextStep = t(needsOwnEmail ? "roles.next.shared" : `roles.next.${state}`);
-  return { successMessage: `${announcement} ${nextStep}` };
+  const state = await fetchSignInState(id, unit.code);
+  return { successMessage: `${announcement} ${t(`roles.next.${nextStepOf(state, address)}`)}` };
 }
 
 /**
- * Polls until the access service has learnt of the appointment. Returns "waiting" if that takes too long.
+ * @param {SignInState} state
+ * @param {Membership["AddressResponse"] | undefined} address
+ */
+function nextStepOf(state, address) {
+  if (state === "passkey" || !address) return state;
+  // No invitation is sent to a shared e-mail address, because the other member could use it.
+  if (address.is_shared) return "shared";
+  return address.email ? state : "no_address";
+}
+
+/**
+ * Asks the access service, which waits briefly until it has learnt of the appointment. Returns "waiting" if it has not.
  * @param {string} appointmentId
  * @param {string} unitCode
  * @returns {Promise<SignInState>}
  */
-async function waitForSignInState(appointmentId, unitCode) {
-  const deadline = performance.now() + SIGN_IN_STATE_TIMEOUT_MS;
-  while (performance.now() < deadline) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-    const signInStates = await fetchSignInStates(unitCode).catch(() => null);
-    const state = signInStates?.get(appointmentId)?.state;
-    if (state) return state;
-  }
-  return "waiting";
+async function fetchSignInState(appointmentId, unitCode) {
+  const holders = await getAll("/access/holders", { query: { unit: unitCode, own: true, wait: true } }).catch(() => []);
+  return holders.find(({ role_id }) => role_id === appointmentId)?.state ?? "waiting";
 }

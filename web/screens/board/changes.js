@@ -3,13 +3,15 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Holder, NamedUnit } from "../../features/roles/holders.js" */
 import { patch, post } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { loadEmailAddress, renderAddressFacts } from "../../features/roles/address.js";
 import { holderName, placeName, ROLES_PURPOSE } from "../../features/roles/holders.js";
+import { stepDown } from "../../features/roles/stepping_down.js";
 import { today } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
-import { navigateWithToast } from "../../ui/mutation.js";
+import { secondStep } from "../../ui/mutation.js";
 import { renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
@@ -28,17 +30,21 @@ export function openInvitationDialog(holder) {
   return openFormDialog({
     title: t("roles.invite_title", { name }),
     submitLabel: t("roles.invite_submit"),
+    limits: limits.RevisedMemberPatch,
     fields: (f) => html`<p>${t("roles.invite_about", { name })}</p>${renderResource(address, renderAddressFacts)}
       ${needsAddress() ? f.input("email", t("roles.own_address"), options) : nothing}`,
     formatError: formatInvitationRefusal,
-    save: async (values) => {
-      const member = { member_id: holder.member_id };
-      if (needsAddress()) {
-        const body = { email: values.text("email") };
-        await patch("/membership/members/{member_id}", { path: member, body, purpose: ROLES_PURPOSE });
-      }
-      await post("/access/invitations", { body: member });
-      return { successMessage: t("roles.invited", { name }) };
+    // An invitation works only for the address that it was sent to, so a corrected address gets a new one.
+    change: async (values) => {
+      const path = { member_id: holder.member_id };
+      const email = values.optional("email");
+      const id = values.idFor(`invitation to ${email}`);
+      const invite = () => post("/access/invitations", { body: { id, ...path } });
+      const done = { successMessage: t("roles.invited", { name }) };
+      if (!email) return invite().then(() => done);
+      await patch("/membership/members/{member_id}", { path, body: { email }, purpose: ROLES_PURPOSE });
+      const stillToDo = t("roles.not_invited_yet", { name });
+      return secondStep(invite, { done, stillToDo, formatError: formatInvitationRefusal });
     },
   });
 }
@@ -56,8 +62,10 @@ export function endRole(holder, unit, isOwn) {
     fields: () => html`<p>${t(isOwn ? "roles.end_own" : "roles.end_about", params)}</p><p>${t("roles.end_keys")}</p>`,
     save: async () => {
       const body = { ended_on: today() };
-      await post("/membership/roles/{role_id}/end", { path: { role_id: holder.id }, body });
-      return isOwn ? navigateWithToast("/", t("roles.ended_own")) : { successMessage: t("roles.ended", params) };
+      const ending = post("/membership/roles/{role_id}/end", { path: { role_id: holder.id }, body });
+      if (isOwn) return stepDown(ending, { goTo: "/" });
+      await ending;
+      return { successMessage: t("roles.ended", params) };
     },
   });
 }

@@ -1,6 +1,7 @@
 /** The card on which a chair sets the unit's contact address. */
 
 import { put } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { describeReplies, fetchContactAddress } from "../../features/mail/contact_address.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
@@ -14,10 +15,12 @@ function editContactAddress(code, own) {
   const store = (email) => put("/membership/units/{code}/contact-address", { path: { code }, body: { email } });
   return openFormDialog({
     title: t("contact.title"),
+    limits: limits.ContactAddressRequest,
     fields: (fields) => html`<p>${t("contact.about")}</p>
       ${fields.input("email", t("contact.email"), { value: own, type: "email", isOptional: true, hint: t("contact.hint"), errorMessage: t("contact.invalid") })}`,
-    save: async (values) => {
-      const email = values.optional("email");
+    change: async (values) => {
+      const { email } = values.diff((from) => ({ email: from.optional("email") })).changes;
+      if (email === undefined) return undefined;
       await store(email);
       return { successMessage: t(email ? "contact.saved" : "contact.removed"), undo: () => store(own) };
     },

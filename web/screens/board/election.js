@@ -1,7 +1,7 @@
 /** The form that records that a member has been elected to an office, such as auditor or councillor. */
 
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
-import { newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/membership.js";
 import { displayName, ROLE_PURPOSES } from "../../features/roles/cells.js";
 import { earliestDay, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -16,11 +16,12 @@ export async function recordElection(unit) {
   const member = await chooseMember(t("nominations.elect"), unit, ROLE_PURPOSES.nominations);
   if (!member) return;
   const { name } = member.contact;
-  const seat = /** @type {const} */ ({ id: newId(), member_id: member.id, unit: unit.code, role: "elected_office" });
+  const seat = /** @type {const} */ ({ member_id: member.id, unit: unit.code, role: "elected_office" });
   const spheres = SPHERES.map((value) => ({ value, label: t(`nominations.sphere.${value}`) }));
-  const title = { maxLength: 80, hint: t("nominations.title_hint"), errorMessage: t("tasks.no_contact") };
+  const title = { hint: t("nominations.title_hint"), errorMessage: t("tasks.no_contact") };
   await openFormDialog({
     title: t("nominations.elect_title", { name: displayName(name) }),
+    limits: limits.RoleRequest,
     fields: (f) => html`
       ${f.input("title", t("roles.role"), title)}
       ${f.choices("sphere", t("nominations.sphere"), spheres, {})}
@@ -31,7 +32,7 @@ export async function recordElection(unit) {
     save: (values) => {
       const sphere = SPHERES.find((knownSphere) => knownSphere === values.text("sphere")) ?? "party";
       const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };
-      return startRole({ ...seat, title: values.text("title"), sphere, ...days }, name);
+      return startRole({ id: values.id, ...seat, title: values.text("title"), sphere, ...days }, name);
     },
   });
 }

@@ -1,7 +1,8 @@
 /** `/guides`: what each role, task and campaign method involves. Head office writes them. */
 
 /** @import { Context, Screen } from "../../types.js" */
-import { getAll, put } from "../../api/client.js";
+import { getAll, patch } from "../../api/client.js";
+import { limits } from "../../api/limits/campaign.js";
 import { PARTY } from "../../api/session.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
@@ -25,10 +26,12 @@ const titleOf = (guide) => translate(guide.title);
 
 /** @param {Guide} guide */
 function changeGuide({ word, title, text }) {
-  /** @param {Campaign["GuideRequest"]} body */
-  const putGuide = (body) => put("/campaign/guides/{word}", { path: { word }, body });
-  const titleOptions = { maxLength: 200, errorMessage: t("activities.impersonal") };
-  const textOptions = { ...titleOptions, maxLength: 10_000, rows: 9, hint: t("guides.format") };
+  /** @param {Record<"title" | "text", Partial<Record<string, string>>>} body */
+  const store = (body) =>
+    patch("/campaign/guides/{word}", { path: { word }, body: /** @type {Campaign["GuideRequest"]} */ (body) });
+  const errorMessage = t("activities.impersonal");
+  const titleOptions = { ...limits.GuideRequest.title.items, errorMessage };
+  const textOptions = { ...limits.GuideRequest.text.items, errorMessage, rows: 9, hint: t("guides.format") };
   return openFormDialog({
     title: t("guides.change"),
     isWide: true,
@@ -39,12 +42,11 @@ function changeGuide({ word, title, text }) {
           ${fields.input(`title.${code}`, inLanguage(t("guides.heading"), code), { ...titleOptions, value: title[code] })}
           ${fields.textarea(`text.${code}`, inLanguage(t("guides.text"), code), { ...textOptions, value: text[code] })}`,
       )}`,
-    async save(values) {
-      await putGuide({
-        title: byLanguage((code) => values.text(`title.${code}`)),
-        text: byLanguage((code) => values.text(`text.${code}`)),
-      });
-      return { successMessage: t("guides.saved"), undo: () => putGuide({ title, text }) };
+    async change(values) {
+      const titles = values.diff((from) => byLanguage((code) => from.text(`title.${code}`)));
+      const texts = values.diff((from) => byLanguage((code) => from.text(`text.${code}`)));
+      await store({ title: titles.changes, text: texts.changes });
+      return { successMessage: t("guides.saved"), undo: () => store({ title: titles.earlier, text: texts.earlier }) };
     },
   });
 }

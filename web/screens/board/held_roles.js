@@ -13,9 +13,11 @@
  */
 
 /** @import { ApiError } from "../../api/requests.js" */
+/** @import { Values } from "../../ui/fields.js" */
 /** @import { Name } from "../../features/roles/cells.js" */
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
-import { get, post, put } from "../../api/client.js";
+import { get, patch, post } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { newId } from "../../api/requests.js";
 import { displayName } from "../../features/roles/cells.js";
 import { placeName } from "../../features/roles/holders.js";
@@ -128,6 +130,13 @@ export function renderEndMenu(heldRole, name) {
   return moreMenu([endButton], `${params.title}, ${params.name}`);
 }
 
+/** @param {Values} values */
+const evaluationOf = (values) => ({
+  grade: values.number("grade"),
+  // The server accepts only one line of text, so line breaks become spaces.
+  experience: values.text("experience").replace(/\s+/g, " ") || null,
+});
+
 /**
  * Opens the form that records how a role went, as a `grade` from 1 to 5 and an `experience` in words.
  * @param {HeldRole} heldRole
@@ -135,29 +144,26 @@ export function renderEndMenu(heldRole, name) {
 export function evaluateRole(heldRole) {
   const { id, grade: oldGrade, experience: oldExperience } = heldRole;
   /** @param {Membership["RoleEvaluationRequest"]} body */
-  const putEvaluation = (body) => put("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
+  const store = (body) => patch("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
   const gradeChoices = GRADES.map((grade) => ({ value: String(grade), label: t(`activities.grade.${grade}`) }));
   const experienceOptions = {
     value: oldExperience,
     isOptional: true,
-    maxLength: 1000,
     hint: t("tasks.experience_hint"),
     errorMessage: t("tasks.no_contact"), // The server refuses a text with a phone number or an e-mail address.
   };
   return openFormDialog({
     title: t("tasks.evaluate_title", { title: heldRoleTitle(heldRole) }),
+    limits: limits.RoleEvaluationRequest,
     fields: (fields) => html`
       ${fields.choices("grade", t("tasks.grade"), gradeChoices, { value: String(oldGrade) })}
       ${fields.textarea("experience", t("tasks.experience"), experienceOptions)}`,
-    save: async (values) => {
-      const grade = values.number("grade");
-      // The server accepts only one line of text, so line breaks become spaces.
-      const experience = values.text("experience").replace(/\s+/g, " ");
-      await putEvaluation({ grade, experience: experience || null });
+    change: async (values) => {
+      const { changes, earlier } = values.diff(evaluationOf);
+      await store(changes);
       const toast = { successMessage: t("tasks.evaluated"), rowId: id };
       // An evaluation can be replaced but not removed, so the first one cannot be undone.
-      if (!oldGrade) return toast;
-      return { ...toast, undo: () => putEvaluation({ grade: oldGrade, experience: oldExperience }) };
+      return oldGrade ? { ...toast, undo: () => store(earlier) } : toast;
     },
   });
 }

@@ -108,8 +108,8 @@ function formatRefusal({ errors }) {
 async function addMentee({ member_id: mentor_id, unit, name }) {
   const mentee = await pickMember(t("mentors.mentee_of", { name: displayName(name) }), { unit, purpose });
   if (!mentee) return;
-  const body = { id: newId(), mentor_id, mentee_id: mentee.id, unit: mentee.unit, started_on: today() };
   await runMutation(async () => {
+    const body = { id: newId(), mentor_id, mentee_id: mentee.id, unit: mentee.unit, started_on: today() };
     await post("/membership/mentorships", { body });
     const started = t("mentors.started", { mentor: displayName(name), mentee: displayName(mentee.contact.name) });
     const successMessage = `${started} ${t("mentors.tell")}`;

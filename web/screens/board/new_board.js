@@ -17,29 +17,31 @@
  *                 service mails the successor an invitation to sign in.
  *     "vacant"    The holder's appointment ends.
  *
- * Each `Row` holds its decision and successor, because they change what is rendered. The dates are the form's own values.
+ * The form holds the decisions, the successors and the added seats. `rowsOf` joins them with the stored seats.
  */
 
 /** @import { Content, Screen } from "../../types.js" */
 /** @import { Fields, Values } from "../../ui/fields.js" */
+/** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { Holder, NamedUnit, Seat } from "../../features/roles/holders.js" */
 import { post } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { ApiError } from "../../api/requests.js";
 import { isSelf } from "../../api/session.js";
 import { loadEmailAddress, renderAddressFacts } from "../../features/roles/address.js";
 import { displayName } from "../../features/roles/cells.js";
 import { fetchOwnSeats, holderName, ROLES_PURPOSE } from "../../features/roles/holders.js";
+import { stepDown } from "../../features/roles/stepping_down.js";
 import { addDays, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { ValidationError } from "../../ui/errors.js";
-import { Form, markFormDirty, openFormDialog } from "../../ui/form.js";
+import { Form, openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { icon } from "../../ui/icon.js";
 import { button, card, page } from "../../ui/layout.js";
-import { navigateWithToast } from "../../ui/mutation.js";
-import { loadStyles, rerender } from "../../ui/render.js";
-import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { loadStyles } from "../../ui/render.js";
+import { createResource, renderResource } from "../../ui/resource.js";
 import { buildUrl } from "../../ui/url.js";
 import { chooseMember } from "./held_roles.js";
 import { isTextKey, t } from "./texts/index.js";
@@ -49,16 +51,21 @@ await loadStyles(new URL("roles.css", import.meta.url));
 /**
  * A seat, and what the meeting decided about it.
  * @typedef {object} Row
- * @property {number} key Ends the names of the row's fields, as in `decision-3`.
+ * @property {string} key Ends the names of the row's fields, as in `decision-treasurer`.
  * @property {string} role
  * @property {string | null} title Only an elected office has one.
  * @property {Membership["Mandate"]["sphere"]} sphere Where an elected office is: "party" (on the unit's board),
  *   "off_board" (such as auditor) or "public" (such as councillor).
  * @property {Holder | undefined} holder Who had the seat before the meeting.
  * @property {string} decision "same", "new" or "vacant".
- * @property {{id: string, name: string, address: ReturnType<typeof loadEmailAddress> | null}} [successor] `address` is the
- *   e-mail address for the invitation, which is loaded only for a role that grants permissions.
+ * @property {{id: string, name: string} | null} [successor]
  */
+
+/**
+ * The e-mail addresses for the successors' invitations, by member id. They are loaded only for a role that grants permissions.
+ * @type {Map<string, ReturnType<typeof loadEmailAddress>>}
+ */
+const addresses = new Map();
 
 /** A term with more days than this left at the meeting was not up for election, so its last day is kept. */
 const RUNNING_TERM_DAYS = 183;
@@ -80,12 +87,15 @@ function electedId({ decision, holder, successor }) {
   return decision === "new" ? successor?.id : undefined;
 }
 
+/** @param {Row} row */
+const addressOf = (row) => (row.successor && givesRights(row) ? addresses.get(row.successor.id) : undefined);
+
 /**
  * Whether the successor has no e-mail address that can take an invitation.
  * @param {Row} row
  */
-function lacksAddress({ successor }) {
-  const address = successor?.address?.value;
+function lacksAddress(row) {
+  const address = addressOf(row)?.value;
   return Boolean(address && (!address.email || address.is_shared || address.has_bounced));
 }
 
@@ -104,15 +114,40 @@ function isUpForElection({ role, holder }) {
   return role === FIRST_LEADER || programme.roles[role]?.elected || hasTerm;
 }
 
-/** @type {(seat: Seat, key: number) => Row} */
-const rowOf = ({ role, holder }, key) => ({
-  key,
-  role,
-  title: holder?.title ?? null,
-  sphere: holder?.sphere ?? null,
-  holder,
-  decision: holder ? "same" : "vacant",
-});
+/**
+ * Returns a seat's row before the user has decided anything. The key of a role's only seat is the role, so that the
+ * user's input stays if somebody else changes the holder meanwhile.
+ * @type {(seat: Seat, seats: Seat[]) => Row}
+ */
+function undecidedRow({ role, holder }, seats) {
+  const isOnlySeat = !holder?.title && seats.filter((seat) => seat.role === role).length === 1;
+  return {
+    key: holder && !isOnlySeat ? holder.id : role,
+    role,
+    title: holder?.title ?? null,
+    sphere: holder?.sphere ?? null,
+    holder,
+    decision: holder ? "same" : "vacant",
+  };
+}
+
+/**
+ * Returns the rows of the stored seats that are up for election, and then those that the user has added.
+ * @type {(seats: Seat[], values: Values) => Row[]}
+ */
+const undecidedRows = (seats, values) => [
+  ...seats.filter(isUpForElection).map((seat) => undecidedRow(seat, seats)),
+  ...values.get("added_seats"),
+];
+
+/** @type {(row: Row, values: Values) => Row} */
+function withDecision(row, values) {
+  const decision = values.text(`decision-${row.key}`);
+  return { ...row, decision, successor: decision === "new" ? values.get(`member_id-${row.key}`) : null };
+}
+
+/** @type {(seats: Seat[], values: Values) => Row[]} */
+const rowsOf = (seats, values) => undecidedRows(seats, values).map((row) => withDecision(row, values));
 
 /**
  * Returns the last day of the meeting's month in the following year, unless the holder's term runs on.
@@ -142,14 +177,15 @@ function lastDayOfMonth(year, month) {
 function renderSuccessorField(fields, row, unit) {
   const label = t("board.successor", roleTextParams(row));
   const field = fields.declare(`member_id-${row.key}`, label, {});
+  const successor = fields.state(`member_id-${row.key}`, /** @type {Row["successor"]} */ (null));
   const choose = async () => {
     const member = await chooseMember(label, unit, ROLES_PURPOSE);
     if (!member) return;
-    const address = givesRights(row) ? loadEmailAddress(member.id) : null;
-    row.successor = { id: member.id, name: displayName(member.contact.name), address };
-    rerender();
+    if (givesRights(row)) addresses.set(member.id, loadEmailAddress(member.id));
+    successor.set({ id: member.id, name: displayName(member.contact.name) });
   };
-  const { id, name = t("board.choose"), address } = row.successor ?? {};
+  const { id, name = t("board.choose") } = row.successor ?? {};
+  const address = addressOf(row);
   // The link opens the member's page in another tab. Read the e-mail address again when the officer comes back.
   const rereadOnReturn = () => addEventListener("focus", () => address?.refetch(), { once: true });
   const remedy = html`<a href=${buildUrl(`/members/${id}`)} target="_blank" @click=${rereadOnReturn}>${t("board.add_address")}</a>`;
@@ -159,29 +195,28 @@ function renderSuccessorField(fields, row, unit) {
     ${field.error}${address ? renderResource(address, renderAddressFacts) : nothing}${lacksAddress(row) ? remedy : nothing}</div>`;
 }
 
-/** @type {(fields: Fields, row: Row, unit: NamedUnit, electedOn: string) => Content} */
-function renderSeat(fields, row, unit, electedOn) {
-  const { key, holder, decision } = row;
+/** @type {(fields: Fields, undecided: Row, unit: NamedUnit) => Content} */
+function renderSeat(fields, undecided, unit) {
+  const { key, holder } = undecided;
   const choices = [
     ...(holder ? [{ value: "same", label: t("board.reelected") }] : []),
     { value: "new", label: t(holder ? "board.replace" : "board.fill") },
     { value: "vacant", label: t("roles.vacant") },
   ];
-  const onChange = (/** @type {string} */ value) => {
-    row.decision = value;
-    rerender();
-  };
-  const textParams = roleTextParams(row);
+  const textParams = roleTextParams(undecided);
+  const label = t("board.decision_of", textParams);
+  const decisionField = fields.choices(`decision-${key}`, label, choices, { value: undecided.decision });
+  const row = withDecision(undecided, fields.values);
   const term = () =>
     fields.input(`mandate_until-${key}`, t("board.until_of", textParams), {
       type: "date",
-      value: suggestedEnd(row, electedOn),
+      value: suggestedEnd(row, fields.values.text("elected_on")),
     });
   return html`<li>
     <div><b>${titleOf(row)}</b>${holder ? html`<small class="detail">${holderName(holder)}</small>` : nothing}</div>
-    ${fields.choices(`decision-${key}`, t("board.decision_of", textParams), choices, { value: decision, onChange })}
-    ${decision === "new" ? renderSuccessorField(fields, row, unit) : nothing}
-    ${decision === "vacant" ? nothing : html`<div class="term">${term()}</div>`}
+    ${decisionField}
+    ${row.decision === "new" ? renderSuccessorField(fields, row, unit) : nothing}
+    ${row.decision === "vacant" ? nothing : html`<div class="term">${term()}</div>`}
   </li>`;
 }
 
@@ -197,37 +232,31 @@ const roleChoice = (role) => ({ value: `role:${role}`, label: roleTitle(role), r
 
 /**
  * Adds a row for a further holder of a role, or for an elected office such as auditor.
- * @param {Row[]} rows
+ * @param {{value: Row[], set: (rows: Row[]) => void}} added The rows that the user has added so far.
  */
-async function addSeat(rows) {
+function addSeat(added) {
   const officeOnBoard = officeChoice("party");
   const choices = [officeOnBoard, officeChoice("off_board"), ...ROLES.map(roleChoice)];
-  let chosen = officeOnBoard;
-  let isAdded = false;
-  const onChange = (/** @type {string} */ value) => {
-    chosen = choices.find((choice) => choice.value === value) ?? chosen;
-    rerender();
-  };
-  const options = { maxLength: 80, hint: t("board.title_hint") };
-  await openFormDialog({
+  const chosenIn = (/** @type {Values} */ values) =>
+    choices.find((choice) => choice.value === values.text("role")) ?? officeOnBoard;
+  return openFormDialog({
     title: t("board.add"),
     submitLabel: t("board.add_submit"),
-    fields: (f) => html`${f.select("role", t("roles.role"), choices, { value: chosen.value, onChange })}
-      ${chosen.sphere ? f.input("title", t("board.title"), options) : nothing}`,
+    limits: limits.BoardSeat,
+    fields: (f) => html`${f.select("role", t("roles.role"), choices)}
+      ${chosenIn(f.values).sphere ? f.input("title", t("board.title"), { hint: t("board.title_hint") }) : nothing}`,
     save: async (values) => {
-      const { role, sphere } = chosen;
+      const { role, sphere } = chosenIn(values);
+      const key = `added-${added.value.length}`;
       const title = values.optional("title");
-      rows.push({ key: rows.length, role, title, sphere, holder: undefined, decision: "new" });
-      isAdded = true;
+      added.set([...added.value, { key, role, title, sphere, holder: undefined, decision: "new" }]);
     },
   });
-  // Now that the dialog has closed, this marks the board's own form as unsaved.
-  if (isAdded) markFormDirty();
 }
 
 /**
  * Returns the holders of the seats that were not vacant before the meeting.
- * @param {Row[]} rows
+ * @param {{holder?: Holder}[]} rows
  */
 const holdersOf = (rows) => rows.map((row) => row.holder).filter((holder) => holder !== undefined);
 /**
@@ -317,8 +346,9 @@ function describeRefusal(error, apiField) {
   return t(apiField === "title" ? "tasks.no_contact" : "board.refused.member");
 }
 
-/** @type {(rows: Row[], unit: NamedUnit, values: Values) => Promise<never>} */
-async function saveBoard(rows, unit, values) {
+/** @type {(storedSeats: Seat[], unit: NamedUnit, values: Values) => Promise<MutationResult>} */
+async function saveBoard(storedSeats, unit, values) {
+  const rows = rowsOf(storedSeats, values);
   checkBoard(rows, values.text("elected_on"));
   const sent = rows.filter(electedId);
   const seats = sent.map((row) => ({
@@ -329,39 +359,44 @@ async function saveBoard(rows, unit, values) {
     mandate_until: values.text(`mandate_until-${row.key}`),
   }));
   const ending = holdersOf(rows.filter(({ decision }) => decision !== "same"));
-  const body = { unit: unit.code, elected_on: values.text("elected_on"), seats, outgoing: ending.map(({ id }) => id) };
-  await post("/membership/boards", { body }).catch((error) => {
+  const body = {
+    unit: unit.code,
+    elected_on: values.text("elected_on"),
+    seats,
+    outgoing: ending.map(({ id }) => id),
+    earlier: holdersOf(storedSeats).map(({ id, mandate_until = null }) => ({ id, mandate_until })),
+  };
+  const saving = post("/membership/boards", { body }).catch((error) => {
     throw toFieldError(error, sent);
   });
-  const isOwn = ending.some(({ member_id }) => isSelf(member_id));
-  // A user whose own role has ended may no longer open the board's screen, so they get the toast on their own page.
-  return navigateWithToast(isOwn ? "/me" : buildUrl("/roles"), t("board.saved"));
+  const successMessage = t("board.saved");
+  if (ending.some(({ member_id }) => isSelf(member_id))) return stepDown(saving, { successMessage, goTo: "/me" });
+  await saving;
+  return { successMessage, goTo: buildUrl("/roles") };
 }
 
-/** @type {Screen} */
-export default function newBoard(context) {
-  const { unit } = context;
-  const seats = createStaticResource(async () => (await fetchOwnSeats(unit)).filter(isUpForElection).map(rowOf));
-  // A copy of the field `elected_on`, with which the suggested terms and the summary are redrawn before anything is saved.
-  let electedOn = today();
-  const onChange = (/** @type {string} */ value) => {
-    electedOn = value;
-    rerender();
-  };
-  /** @type {(fields: Fields, rows: Row[]) => Content} */
-  const renderFields = (fields, rows) => html`
+/** @type {(fields: Fields, seats: Seat[], unit: NamedUnit) => Content} */
+function renderFields(fields, seats, unit) {
+  const added = fields.state("added_seats", /** @type {Row[]} */ ([]));
+  return html`
     <div class="elected-on">
-      ${fields.input("elected_on", t("board.elected_on"), { type: "date", value: today(), max: today(), onChange })}</div>
+      ${fields.input("elected_on", t("board.elected_on"), { type: "date", value: today(), max: today() })}</div>
     <ul class="seats">
       <li class="soft captions" aria-hidden="true">
         <span>${t("board.seat")}</span><span>${t("board.decision")}</span><span>${t("roles.until")}</span></li>
-      ${rows.map((row) => renderSeat(fields, row, unit, electedOn))}
+      ${undecidedRows(seats, fields.values).map((row) => renderSeat(fields, row, unit))}
     </ul>
-    <div class="buttons">${button(t("board.add"), () => addSeat(rows), { variant: "tertiary", icon: "plus" })}</div>
-    ${renderSummary(rows, electedOn)}`;
+    <div class="buttons">${button(t("board.add"), () => addSeat(added), { variant: "tertiary", icon: "plus" })}</div>
+    ${renderSummary(rowsOf(seats, fields.values), fields.values.text("elected_on"))}`;
+}
+
+/** @type {Screen} */
+export default function newBoard({ unit }) {
+  const seats = createResource(() => fetchOwnSeats(unit));
   const form = new Form({
     submitLabel: t("board.save"),
-    fields: (fields) => renderFields(fields, seats.value ?? []),
+    fields: (fields) => renderFields(fields, seats.value ?? [], unit),
+    formatError: ({ code }) => (code === "stale_revision" ? t("board.refused.stale") : undefined),
     save: (values) => saveBoard(seats.value ?? [], unit, values),
   });
   const back = { label: t("place.board"), href: buildUrl("/roles") };

@@ -12,16 +12,19 @@ import { t } from "./texts/index.js";
 /** @typedef {"confirm" | "stop"} Decision */
 /** @typedef {Mail["MessageResponse"]} Mailing */
 
-/** @type {(decision: Decision, mailings: Mailing[], title: string) => unknown} */
-function decide(decision, mailings, title) {
+/** @param {Mailing[]} mailings */
+const confirmAll = (mailings) =>
+  post("/mail/messages/confirm", { body: { message_ids: mailings.map(({ id }) => id) } });
+
+/** @param {Mailing} mailing */
+const stop = ({ id }) => post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
+
+/** @type {(decision: Decision, title: string, send: () => Promise<unknown>) => unknown} */
+function decide(decision, title, send) {
   const confirmLabel = t(`paused.${decision}`);
   const message = t(`paused.${decision}_about`);
   return confirmAndMutate({ title, confirmLabel, message, isDestructive: decision === "stop" }, async () => {
-    for (const { id } of mailings) {
-      const request = { path: { message_id: id }, body: {} };
-      if (decision === "confirm") await post("/mail/messages/{message_id}/confirm", request);
-      else await post("/mail/messages/{message_id}/stop", request);
-    }
+    await send();
     return { successMessage: t(`paused.${decision}_done`) };
   });
 }
@@ -29,13 +32,14 @@ function decide(decision, mailings, title) {
 /** @param {Mailing} mailing */
 function rowOf(mailing) {
   const subject = mailing.subject ?? "";
-  /** @param {Decision} decision */
-  const renderChoice = (decision) =>
-    button(t(`paused.${decision}`), () => decide(decision, [mailing], subject), { ariaContext: subject });
+  /** @type {(decision: Decision, send: () => Promise<unknown>) => unknown} */
+  const renderChoice = (decision, send) =>
+    button(t(`paused.${decision}`), () => decide(decision, subject, send), { ariaContext: subject });
   return {
     title: html`<a href=${buildUrl(`/mailings/${mailing.id}`)}>${subject}</a>`,
     description: t("paused.due", { when: formatInstant(mailing.due_at) }),
-    trailing: html`<div class="buttons">${renderChoice("confirm")}${renderChoice("stop")}</div>`,
+    trailing: html`<div class="buttons">
+      ${renderChoice("confirm", () => confirmAll([mailing]))}${renderChoice("stop", () => stop(mailing))}</div>`,
   };
 }
 
@@ -50,7 +54,8 @@ export function createPausedMailingsCard(unit) {
     const mailings = paused.value ?? [];
     if (!mailings.length) return nothing;
     const all = t("paused.confirm_all", { count: mailings.length });
-    const actions = mailings.length > 1 ? button(all, () => decide("confirm", mailings, all)) : nothing;
+    const actions =
+      mailings.length > 1 ? button(all, () => decide("confirm", all, () => confirmAll(mailings))) : nothing;
     return card(
       { title: t("paused.title"), actions },
       html`<p>${t("paused.about")}</p>${itemList(mailings.map(rowOf))}`,

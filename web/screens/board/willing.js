@@ -1,9 +1,10 @@
 /** Members who have said that they want a task, or will stand for election. */
 
 /** @import { Column } from "../../ui/table.js" */
+/** @import { Values } from "../../ui/fields.js" */
 /** @import { Name } from "../../features/roles/cells.js" */
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
-import { get, put } from "../../api/client.js";
+import { get, patch } from "../../api/client.js";
 import {
   displayName,
   fetchVocabularyChoices,
@@ -62,6 +63,12 @@ export async function addWilling(unit, wish, purpose) {
   if (member) await openWishes({ member_id: member.id, unit: member.unit }, member.contact.name, wish);
 }
 
+/** @param {Values} values */
+const wishesOf = (values) => ({
+  tasks: values.all("wishes").includes("tasks"),
+  offices: values.all("wishes").includes("offices"),
+});
+
 /**
  * @param {{member_id: string, unit: string}} member
  * @param {Name} name
@@ -78,8 +85,8 @@ function openWishes({ member_id, unit }, name, added) {
       consent_at: member?.consent_at ?? consent_at,
     };
   });
-  /** @param {Membership["WillingnessRequest"]} body */
-  const putWishes = (body) => put("/membership/members/{member_id}/willingness", { path: { member_id }, body });
+  /** @param {Membership["WillingnessPatch"]} body */
+  const store = (body) => patch("/membership/members/{member_id}/willingness", { path: { member_id }, body });
   const choices = WISHES.map((value) => ({ value, label: t(`tasks.wish.${value}`) }));
   return openFormDialog({
     title: displayName(name),
@@ -88,12 +95,19 @@ function openWishes({ member_id, unit }, name, added) {
         const values = WISHES.filter((wish) => before[wish] || wish === added);
         return f.choices("wishes", t("tasks.wishes"), choices, { values, hint: t("tasks.wishes_hint") });
       }),
-    save: async (values) => {
+    change: async (values) => {
       const before = stored.value;
       if (!before) throw new ValidationError({ wishes: t("error.not_saved") });
-      const wishes = values.all("wishes");
-      await putWishes({ tasks: wishes.includes("tasks"), offices: wishes.includes("offices"), consent_at });
-      return { successMessage: t("tasks.wishes_saved", { name: displayName(name) }), undo: () => putWishes(before) };
+      const { changes, earlier } = values.diff(wishesOf);
+      // The wish that is checked in advance is a change too, although the user has not touched it.
+      if (added) {
+        changes[added] = wishesOf(values)[added];
+        earlier[added] = before[added];
+      }
+      if (!Object.keys(changes).length) return undefined;
+      await store({ ...changes, consent_at });
+      const undo = () => store({ ...earlier, consent_at: before.consent_at });
+      return { successMessage: t("tasks.wishes_saved", { name: displayName(name) }), undo };
     },
   });
 }

@@ -1,12 +1,13 @@
 /** The settings for the party's name, colour and logo, with a preview of a public page. */
 
-/** @import { Fields } from "../../ui/fields.js" */
-import { get, put } from "../../api/client.js";
+/** @import { Fields, Values } from "../../ui/fields.js" */
+import { get, patch } from "../../api/client.js";
+import { limits } from "../../api/limits/access.js";
 import { textColourOn } from "../../canvass/colours.js";
 import { publicPaths } from "../../texts/programme.js";
 import { ValidationError } from "../../ui/errors.js";
-import { Form, markFormDirty } from "../../ui/form.js";
-import { html, keyed, nothing } from "../../ui/html.js";
+import { Form } from "../../ui/form.js";
+import { html, nothing } from "../../ui/html.js";
 import { button, card } from "../../ui/layout.js";
 import { applyOrganisation, logoImage, nameIn } from "../../ui/organisation.js";
 import { rerender } from "../../ui/render.js";
@@ -36,86 +37,80 @@ async function shrink(file) {
   return canvas.toDataURL();
 }
 
-/** The form for one stored version of the settings. */
-class Editor {
-  /** Saving waits for the chosen file to be read. This resolves to false if it is no image. */
-  #logoReading = Promise.resolve(true);
-  /** The file field is keyed by this count, so that removing the logo renders a new, empty field. */
-  #logoRemovals = 0;
+/**
+ * What `shrink` made of each file that has been chosen, for the preview.
+ * @type {WeakMap<File, string | null>}
+ */
+const previews = new WeakMap();
 
-  /** @param {Settings} stored */
-  constructor(stored) {
-    this.stored = stored;
-    this.draft = { ...stored };
-    this.form = new Form({ fields: (fields) => this.#renderFields(fields), save: () => this.#save() });
-  }
+/**
+ * The logo is a file that has just been chosen, or else the stored one unless it has been removed.
+ * @param {Values} values
+ * @returns {Omit<Settings, "logo"> & {logo: File | string | null}}
+ */
+const settingsOf = (values) => ({
+  name: values.optional("name"),
+  colour: values.text("colour"),
+  logo: values.get("logo") || values.get("stored_logo"),
+});
 
-  /** @param {Partial<Settings>} changes */
-  #change(changes) {
-    Object.assign(this.draft, changes);
-    rerender();
-  }
+/** @param {Fields} fields */
+async function previewLogo(fields) {
+  const file = fields.values.get("logo");
+  if (file) previews.set(file, await shrink(file));
+  const isInvalid = previews.get(fields.values.get("logo")) === null;
+  if (isInvalid) fields.setErrors({ logo: t("settings.logo_invalid") });
+  else fields.errors.delete("logo");
+  rerender();
+}
 
-  /** @param {Fields} fields */
-  async #readLogo(fields) {
-    const file = /** @type {HTMLInputElement} */ (document.getElementById(fields.idOf("logo"))).files?.[0];
-    const logo = file ? await shrink(file) : null;
-    const isValid = !file || logo !== null;
-    if (isValid) fields.errors.delete("logo");
-    else fields.setErrors({ logo: t("settings.logo_invalid") });
-    const logoWithoutFile = this.#logoRemovals ? null : this.stored.logo;
-    this.#change({ logo: logo ?? logoWithoutFile });
-    return isValid;
-  }
-
-  /** @param {Fields} fields */
-  #renderFields(fields) {
-    const removeLogo = () => {
-      this.#logoRemovals += 1;
-      markFormDirty();
-      fields.errors.delete("logo");
-      this.#logoReading = Promise.resolve(true);
-      this.#change({ logo: null });
-    };
-    const logoField = fields.input("logo", t("settings.logo"), {
+/** @type {(fields: Fields, stored: Settings) => unknown} */
+function renderFields(fields, stored) {
+  const storedLogo = fields.state("stored_logo", stored.logo);
+  const removeLogo = () => {
+    fields.errors.delete("logo");
+    fields.set("logo", "");
+    storedLogo.set(null);
+  };
+  const canRemove = storedLogo.value || fields.values.get("logo");
+  return html`
+    ${fields.input("name", t("settings.name"), {
+      ...limits.OrganisationRequest.name,
+      value: stored.name,
+      isOptional: true,
+      hint: t("settings.name_hint"),
+      errorMessage: t("settings.name_invalid"),
+    })}
+    ${fields.input("colour", t("settings.colour"), { type: "color", value: stored.colour, hint: t("settings.colour_hint") })}
+    ${fields.input("logo", t("settings.logo"), {
       type: "file",
       accept: LOGO_TYPES.join(),
       isOptional: true,
       hint: t("settings.logo_hint"),
       errorMessage: t("settings.logo_invalid"),
-      onChange: () => {
-        this.#logoReading = this.#readLogo(fields);
-      },
-    });
-    const canRemove = this.draft.logo || fields.errors.has("logo");
-    return html`
-      ${fields.input("name", t("settings.name"), {
-        value: this.stored.name,
-        maxLength: 60,
-        isOptional: true,
-        hint: t("settings.name_hint"),
-        errorMessage: t("settings.name_invalid"),
-        onChange: (name) => this.#change({ name: name.trim() || null }),
-      })}
-      ${fields.input("colour", t("settings.colour"), {
-        type: "color",
-        value: this.stored.colour,
-        hint: t("settings.colour_hint"),
-        onChange: (colour) => this.#change({ colour }),
-      })}
-      ${keyed(this.#logoRemovals, logoField)}
-      ${canRemove ? html`<div>${button(t("settings.remove_logo"), removeLogo, { variant: "tertiary", icon: "trash" })}</div>` : nothing}`;
-  }
-
-  async #save() {
-    if (!(await this.#logoReading)) throw new ValidationError({ logo: t("settings.logo_invalid") });
-    await put("/access/organisation", { body: this.draft });
-    return { successMessage: t("settings.saved"), undo: () => put("/access/organisation", { body: this.stored }) };
-  }
+      onChange: () => previewLogo(fields),
+    })}
+    ${canRemove ? html`<div>${button(t("settings.remove_logo"), removeLogo, { variant: "tertiary", icon: "trash" })}</div>` : nothing}`;
 }
 
-/** @param {Settings} settings */
-function renderPreview({ name, colour, logo }) {
+/** @param {Partial<ReturnType<typeof settingsOf>>} settings */
+async function store({ logo, ...others }) {
+  const dataUrl = logo instanceof File ? await shrink(logo) : logo;
+  if (logo && !dataUrl) throw new ValidationError({ logo: t("settings.logo_invalid") });
+  await patch("/access/organisation", { body: { ...others, logo: dataUrl } });
+}
+
+/** @param {Values} values */
+async function change(values) {
+  const { changes, earlier } = values.diff(settingsOf);
+  await store(changes);
+  return { successMessage: t("settings.saved"), undo: () => store(earlier) };
+}
+
+/** @param {Values} values */
+function renderPreview(values) {
+  const { name, colour } = settingsOf(values);
+  const logo = previews.get(values.get("logo")) ?? values.get("stored_logo");
   const place = t("settings.example_place");
   return card(
     { title: t("settings.preview"), actions: html`<a href=${publicPaths.meet}>${t("settings.open_public")}</a>` },
@@ -127,14 +122,14 @@ function renderPreview({ name, colour, logo }) {
 }
 
 export function createBrandCards() {
-  const editor = createResource(async () => {
+  const settings = createResource(async () => {
     const stored = await get("/access/organisation", { token: null });
     // This runs again after saving, so the menu gets the new name, colour and logo at once.
     applyOrganisation(stored);
-    return new Editor(stored);
+    return stored;
   });
-  /** @param {Editor} current */
-  const renderEditor = (current) => html`<div class="split settings">
-    ${card({ title: t("settings.brand") }, keyed(current, current.form.render()))}${renderPreview(current.draft)}</div>`;
-  return () => renderResource(editor, renderEditor);
+  const form = new Form({ fields: (fields) => settings.value && renderFields(fields, settings.value), change });
+  const renderCards = () => html`<div class="split settings">
+    ${card({ title: t("settings.brand") }, form.render())}${renderPreview(form.values)}</div>`;
+  return () => renderResource(settings, renderCards);
 }

@@ -1,17 +1,19 @@
 /** The dialogs that create, change and revoke a connection. Its `name` is also its client id. */
 
 /** @import { Unit } from "../../types.js" */
-/** @import { Fields } from "../../ui/fields.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 import { patch, post, remove } from "../../api/client.js";
+import { limits } from "../../api/limits/access.js";
+import { newId } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
 import { openDialog } from "../../ui/dialog.js";
-import { markFormDirty, openFormDialog } from "../../ui/form.js";
-import { html, keyed } from "../../ui/html.js";
+import { openFormDialog } from "../../ui/form.js";
+import { html } from "../../ui/html.js";
 import { button, itemList } from "../../ui/layout.js";
 import { confirmAndMutate } from "../../ui/mutation.js";
 import { pickUnit } from "../../ui/pickers.js";
-import { rerender } from "../../ui/render.js";
 import { copyable } from "../../ui/share.js";
+import { withFinalNotice } from "../../ui/submission.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["ConnectionResponse"]} Connection */
@@ -80,19 +82,38 @@ function scopeField(fields, checked) {
 }
 
 /**
- * @param {ScopedUnit} chosenUnit Overwritten when the user picks another unit, so the form reads it on saving.
+ * @param {Fields} fields
+ * @param {ScopedUnit} storedUnit
  * @param {Unit} party
  */
-function renderUnitField(chosenUnit, party) {
+function unitField(fields, storedUnit, party) {
+  const unit = fields.state("unit", storedUnit);
   async function choose() {
     const picked = await pickUnit(t("connections.unit"), party);
-    if (!picked) return;
-    Object.assign(chosenUnit, picked);
-    markFormDirty();
-    rerender();
+    if (picked) unit.set({ code: picked.code, name: picked.name });
   }
   const trailing = button(t("connections.choose_unit"), choose);
-  return itemList([{ title: t("connections.unit"), description: connectionUnitName(chosenUnit), trailing }]);
+  return itemList([{ title: t("connections.unit"), description: connectionUnitName(unit.value), trailing }]);
+}
+
+/**
+ * @param {Values} values
+ * @returns {{scopes: Scope[], unit: string}}
+ */
+const rightsOf = (values) => ({ scopes: values.get("scopes"), unit: values.get("unit").code });
+
+/**
+ * Stores the rights that the user has changed, and returns the function that undoes it. The server adds and removes
+ * only the scopes in which `scopes` differs from `earlier_scopes`, so an old page cannot grant a withdrawn scope again.
+ * @param {string} name
+ * @param {Values} values
+ */
+async function changeRights(name, values) {
+  /** @param {Access["ConnectionPatch"]} body */
+  const store = (body) => patch("/access/connections/{name}", { path: { name }, body });
+  const { changes, replaced, earlier } = values.diff(rightsOf);
+  await store({ ...changes, earlier_scopes: replaced.scopes });
+  return () => store({ ...earlier, earlier_scopes: rightsOf(values).scopes });
 }
 
 /**
@@ -115,58 +136,51 @@ function showCredentials(name, secret) {
   );
 }
 
-/** @param {Unit} party */
-export async function connect(party) {
-  const chosenUnit = { code: party.code, name: party.name };
-  /** @type {keyof typeof SCOPES_BY_KIND} */
-  let kind = "fees";
-  /** Set on saving. The secret is shown once, after the form has closed. */
-  const created = { name: "", secret: "" };
+/** @type {(fields: Fields, party: Unit) => unknown} */
+function renderNewConnectionFields(fields, party) {
   const kinds = KIND_NAMES.map((name) => ({ value: name, label: t(`connections.kind.${name}`) }));
-  /** @param {string} name */
-  function chooseKind(name) {
-    kind = KIND_NAMES.find((kindName) => kindName === name) ?? kind;
-    rerender();
-  }
-  await openFormDialog({
+  /** @param {string} kind */
+  const onChange = (kind) => fields.set("scopes", SCOPES_BY_KIND[/** @type {keyof typeof SCOPES_BY_KIND} */ (kind)]);
+  return html`
+    ${fields.input("name", t("connections.name"), { hint: t("connections.name_hint"), errorMessage: t("connections.name_invalid") })}
+    ${fields.select("kind", t("connections.kind"), kinds, { value: "fees", onChange })}
+    ${scopeField(fields, SCOPES_BY_KIND.fees)} ${unitField(fields, { code: party.code, name: party.name }, party)}`;
+}
+
+/** @param {Unit} party */
+export function connect(party) {
+  /** @type {Promise<unknown>} */
+  const closed = openFormDialog({
     title: t("connections.connect"),
     submitLabel: t("connections.create"),
-    fields: (fields) => html`
-      ${fields.input("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), errorMessage: t("connections.name_invalid") })}
-      ${fields.select("kind", t("connections.kind"), kinds, { value: kind, onChange: chooseKind })}
-      ${keyed(kind, scopeField(fields, SCOPES_BY_KIND[kind]))} ${renderUnitField(chosenUnit, party)}`,
+    limits: limits.ConnectionRequest,
+    fields: (fields) => renderNewConnectionFields(fields, party),
     save: async (values) => {
-      const scopes = GRANTABLE_SCOPES.filter((scope) => values.all("scopes").includes(scope));
-      const body = { name: asClientId(values.text("name")), scopes, unit: chosenUnit.code };
-      const connection = await post("/access/connections", { body });
-      created.name = connection.name;
-      created.secret = connection.secret ?? "";
-      return { successMessage: t("connections.created", { name: created.name }) };
+      const body = { name: asClientId(values.text("name")), ...rightsOf(values), secret_id: values.id };
+      const { name, secret } = await post("/access/connections", { body });
+      closed.then(() => showCredentials(name, secret ?? ""));
+      return { successMessage: t("connections.created", { name }), stored: name };
+    },
+    change: async (values, first) => {
+      const name = asClientId(values.text("name"));
+      // A connection cannot be renamed.
+      if (name !== first?.stored) return withFinalNotice(first);
+      await changeRights(name, values);
+      return first;
     },
   });
-  if (created.name) await showCredentials(created.name, created.secret);
 }
 
 /**
  * @param {Connection} connection
  * @param {Unit} party
  */
-export function editConnection({ name, scopes, unit, unit_name }, party) {
-  const chosenUnit = { code: unit, name: unit_name };
-  /** @param {Access["ConnectionPatch"]} body */
-  const store = (body) => patch("/access/connections/{name}", { path: { name }, body });
-  return openFormDialog({
+export const editConnection = ({ name, scopes, unit, unit_name }, party) =>
+  openFormDialog({
     title: `${t("connections.change")}: ${name}`,
-    fields: (fields) => html`${scopeField(fields, scopes)}${renderUnitField(chosenUnit, party)}`,
-    save: async (values) => {
-      await store({
-        scopes: GRANTABLE_SCOPES.filter((scope) => values.all("scopes").includes(scope)),
-        unit: chosenUnit.code,
-      });
-      return { successMessage: t("connections.changed"), undo: () => store({ scopes, unit }) };
-    },
+    fields: (fields) => html`${scopeField(fields, scopes)}${unitField(fields, { code: unit, name: unit_name }, party)}`,
+    change: async (values) => ({ successMessage: t("connections.changed"), undo: await changeRights(name, values) }),
   });
-}
 
 /**
  * This makes the user the connection's owner, so it is also how a suspended one is taken over.
@@ -179,7 +193,7 @@ export function replaceSecret({ name, suspended_at }) {
   return confirmAndMutate(
     { title: `${confirmLabel}: ${name}`, message, confirmLabel, isDestructive: !suspended_at },
     async () => {
-      const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: {} });
+      const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: { id: newId() } });
       showCredentials(name, secret);
     },
   );

@@ -13,6 +13,7 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { OwnerNames } from "./owners.js" */
+/** @import { FindWebhook } from "./webhooks.js" */
 /** @import { Connection } from "./connection_forms.js" */
 import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
@@ -33,8 +34,6 @@ import {
 import { fetchOwnerNames, ownerOf, renderSuspensionNotice } from "./owners.js";
 import { t } from "./texts/index.js";
 import { renderWebhookSection } from "./webhooks.js";
-
-/** @typedef {Access["WebhookResponse"]} Webhook */
 
 /**
  * A chair can revoke such a connection, but cannot change it or get its secret.
@@ -76,10 +75,10 @@ function renderScopes({ scopes }) {
 /**
  * @param {Connection} connection
  * @param {Unit} party
- * @param {Webhook | undefined} webhook
+ * @param {FindWebhook} findWebhook
  * @param {OwnerNames} ownerNames
  */
-function renderConnectionCard(connection, party, webhook, ownerNames) {
+function renderConnectionCard(connection, party, findWebhook, ownerNames) {
   const { name, last_used_at } = connection;
   const facts = descriptionList([
     [t("connections.owner"), ownerOf(connection, ownerNames)],
@@ -93,7 +92,7 @@ function renderConnectionCard(connection, party, webhook, ownerNames) {
     : nothing;
   // A webhook gets the events of all units, so it can be added only to a connection whose unit code is the whole party's.
   const canAddWebhook = connection.unit === PARTY;
-  const webhookSection = webhook || canAddWebhook ? renderWebhookSection(name, webhook, ownerNames) : nothing;
+  const webhookSection = findWebhook() || canAddWebhook ? renderWebhookSection(name, findWebhook, ownerNames) : nothing;
   return card(
     { title: name, actions: renderButtons(connection, party) },
     html`${renderSuspensionNotice(connection, t("connections.suspended"))}
@@ -134,10 +133,11 @@ function renderIntroductionCard(party, hasConnections) {
 export function createConnectionCards(party) {
   const resource = createResource(fetchConnectionsAndWebhooks);
   return () =>
-    renderResource(resource, ({ connections, webhooks, ownerNames }) => {
+    renderResource(resource, ({ connections, ownerNames }) => {
       const connectionCards = connections.map((connection) => {
-        const webhook = webhooks.find(({ name }) => name === connection.name); // It has its connection's name.
-        return renderConnectionCard(connection, party, webhook, ownerNames);
+        // A webhook has its connection's name.
+        const findWebhook = () => resource.value?.webhooks.find(({ name }) => name === connection.name);
+        return renderConnectionCard(connection, party, findWebhook, ownerNames);
       });
       return html`
     ${renderIntroductionCard(party, connections.length > 0)}

@@ -1,6 +1,8 @@
 /** The party's own texts for the messages that Samtal sends, with a preview. */
 
-import { get, lookUp, put, remove } from "../../api/client.js";
+/** @import { Values } from "../../ui/fields.js" */
+import { get, lookUp, patch, remove } from "../../api/client.js";
+import { limits } from "../../api/limits/mail.js";
 import { ApiError } from "../../api/requests.js";
 import { languageField } from "../../features/members/languages.js";
 import { language as pageLanguage } from "../../texts/language.js";
@@ -27,6 +29,7 @@ const isVariableInUse = (name) => name !== "introduction_link" || programme.obli
 /** @typedef {{code: FaultCode, line: number | null, name: string | null}} Fault */
 
 const TYPING_PAUSE_MS = 400;
+const FIRST_KIND = "welcome";
 
 /** @param {Fault} fault */
 const translateFault = ({ code, line, name }) =>
@@ -46,9 +49,12 @@ function throwTranslated(error) {
 /** @param {Template} template */
 const requestParamsOf = ({ kind, language }) => ({ path: { kind }, query: { language } });
 
-/** @type {(template: Template, body: {subject: string, text: string}) => Promise<unknown>} */
+/** @param {Values} values */
+const wordingOf = (values) => ({ subject: values.text("subject"), text: values.text("text") });
+
+/** @type {(template: Template, body: Mail["TemplatePatch"]) => Promise<unknown>} */
 const store = (template, { subject, text }) =>
-  put("/mail/templates/{kind}", { ...requestParamsOf(template), body: { subject, text } }).catch(throwTranslated);
+  patch("/mail/templates/{kind}", { ...requestParamsOf(template), body: { subject, text } }).catch(throwTranslated);
 
 /** @param {Template} template */
 const reset = (template) => remove("/mail/templates/{kind}", requestParamsOf(template));
@@ -59,88 +65,82 @@ function renderVariable(name) {
   return html`<dt><code>{{ ${name} }}</code></dt><dd class="soft">${isTextKey(key) ? t(key) : nothing}</dd>`;
 }
 
-/** The form for one stored version of a template. `is_replaced` means that the party's text replaces the built-in one. */
+/** The form for one template. `is_replaced` means that the party's text replaces the built-in one. */
 class Editor {
-  /** @type {{subject: string, text: string} | null} */
-  #preview = null;
   /**
-   * What is shown instead of a preview that failed.
-   * @type {unknown}
+   * The preview of the user's draft, or the text that is shown instead of one that failed.
+   * @type {{preview?: Template["preview"], problem?: unknown} | null}
    */
-  #problem = null;
+  #ofDraft = null;
   #timer = 0;
-  /**
-   * The form's fields, kept so that the preview can show its errors at them.
-   * @type {Fields | null}
-   */
-  #formFields = null;
 
-  /** @param {Template} stored */
+  /** @param {Template} stored The caller replaces `this.stored` when it has newer data. */
   constructor(stored) {
     this.stored = stored;
-    this.draft = { subject: stored.subject, text: stored.text };
-    const undo = () => (stored.is_replaced ? store(stored, stored) : reset(stored));
-    const useDefault = () =>
-      runMutation(() => reset(stored).then(() => ({ successMessage: t("templates.reset_done"), undo })));
     this.form = new Form({
-      fields: (fields) => this.#renderFields(fields),
       submitLabel: t("templates.save"),
-      save: () => store(stored, this.draft).then(() => ({ successMessage: t("templates.saved"), undo })),
-      secondary: stored.is_replaced ? button(t("templates.reset"), useDefault) : nothing,
+      limits: limits.TemplatePatch,
+      fields: (fields) => this.#renderFields(fields),
+      change: async (values) => {
+        const { changes, earlier } = values.diff(wordingOf);
+        await store(stored, changes);
+        return { successMessage: t("templates.saved"), undo: () => store(stored, earlier) };
+      },
     });
-    this.#preview = stored.preview;
   }
 
   get isChanged() {
-    const { draft, stored } = this;
-    return draft.subject.trim() !== stored.subject.trim() || draft.text.trim() !== stored.text.trim();
+    return Object.keys(this.form.values.diff(wordingOf).changes).length > 0;
   }
 
-  async #updatePreview() {
-    const { draft: body, stored } = this;
+  async #useDefault() {
+    const { stored } = this;
+    await reset(stored);
+    this.form.discardEdits();
+    return { successMessage: t("templates.reset_done"), undo: () => store(stored, stored) };
+  }
+
+  /** @param {Fields} fields */
+  async #updatePreview(fields) {
+    const timer = this.#timer;
+    const request = { ...requestParamsOf(this.stored), body: wordingOf(fields.values) };
     const [result] = await Promise.allSettled([
-      lookUp("/mail/templates/{kind}/preview", { ...requestParamsOf(stored), body }).catch(throwTranslated),
+      lookUp("/mail/templates/{kind}/preview", request).catch(throwTranslated),
     ]);
-    // Typing replaces the draft, and then a newer preview is on its way.
-    if (body !== this.draft) return;
-    this.#formFields?.errors.clear();
-    this.#preview = result.status === "fulfilled" ? result.value : null;
-    this.#problem = result.status === "rejected" ? this.#showFailure(result.reason) : null;
+    // If the user has typed since, a newer preview is on its way.
+    if (timer !== this.#timer) return;
+    fields.errors.clear();
+    if (result.status === "fulfilled") this.#ofDraft = { preview: result.value };
+    else {
+      const isAtField = result.reason instanceof ValidationError && fields.setErrors(result.reason.fields);
+      this.#ofDraft = { problem: isAtField ? t("templates.no_preview") : describeError(result.reason) };
+    }
     rerender();
-  }
-
-  /**
-   * Shows a fault in the template at its field. Returns the text for the preview's place.
-   * @param {unknown} error
-   */
-  #showFailure(error) {
-    const isAtField = error instanceof ValidationError && this.#formFields?.setErrors(error.fields);
-    return isAtField ? t("templates.no_preview") : describeError(error);
-  }
-
-  /** @param {Partial<Editor["draft"]>} changes */
-  #change(changes) {
-    this.draft = { ...this.draft, ...changes };
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#updatePreview(), TYPING_PAUSE_MS);
   }
 
   /** @param {Fields} fields */
   #renderFields(fields) {
-    this.#formFields = fields;
-    const { subject, text } = this.draft;
+    const { subject, text } = this.stored;
+    const onChange = () => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => this.#updatePreview(fields), TYPING_PAUSE_MS);
+    };
     return html`
-      ${fields.input("subject", t("mailings.subject"), { value: subject, maxLength: 200, onChange: (subject) => this.#change({ subject }) })}
-      ${fields.textarea("text", t("mailings.text"), { value: text, rows: 18, hint: t("templates.hint"), onChange: (text) => this.#change({ text }) })}`;
+      ${fields.input("subject", t("mailings.subject"), { value: subject, onChange })}
+      ${fields.textarea("text", t("mailings.text"), { value: text, rows: 18, hint: t("templates.hint"), onChange })}`;
   }
 
   render() {
-    const preview = this.#preview;
+    const useDefault = () => runMutation(() => this.#useDefault());
+    this.form.options.secondary = this.stored.is_replaced ? button(t("templates.reset"), useDefault) : nothing;
+    const form = this.form.render();
+    if (!this.isChanged) this.#ofDraft = null;
+    const { preview, problem } = this.#ofDraft ?? { preview: this.stored.preview };
     return html`<div class="split">
-      ${this.form.render()}
+      ${form}
       <div class="stack">
         <h3>${t("templates.preview")}</h3>
-        ${preview ? html`<div class="text-panel" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
+        ${preview ? html`<div class="text-panel" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${problem}</p>`}
         <h3>${t("templates.variables")}</h3>
         <dl class="variables">${this.stored.variables.filter(isVariableInUse).map(renderVariable)}</dl>
       </div>
@@ -157,30 +157,28 @@ export function createTemplatesCard() {
     return lists.flatMap((list) => list.items);
   });
   const chooser = new Fields();
-  /** @type {{kind: string, language: string}} */
-  const chosen = { kind: "welcome", language: pageLanguage };
   /**
-   * An editor keeps its draft until its stored version changes.
+   * An editor keeps its draft while another is shown.
    * @type {Map<string, Editor>}
    */
   const editors = new Map();
 
-  /** @param {keyof typeof chosen} name */
-  const choice = (name) => ({
-    value: chosen[name],
-    onChange: (/** @type {string} */ value) => {
-      chosen[name] = value;
-      rerender();
-    },
-  });
+  /** @param {Template} stored */
+  function editorOf(stored) {
+    const key = `${stored.kind} ${stored.language}`;
+    const editor = editors.get(key) ?? new Editor(stored);
+    editors.set(key, editor);
+    editor.stored = stored;
+    return editor;
+  }
+
   /** @param {Template[]} all */
   const renderTemplates = (all) => {
-    const inLanguage = all.filter((template) => template.language === chosen.language);
-    const stored = inLanguage.find((template) => template.kind === chosen.kind);
-    const key = `${chosen.kind} ${chosen.language}`;
-    if (stored && JSON.stringify(stored) !== JSON.stringify(editors.get(key)?.stored))
-      editors.set(key, new Editor(stored));
-    const editor = editors.get(key);
+    const language = chooser.values.optional("language") ?? pageLanguage;
+    const kind = chooser.values.optional("kind") ?? FIRST_KIND;
+    const inLanguage = all.filter((template) => template.language === language);
+    const stored = inLanguage.find((template) => template.kind === kind);
+    const editor = stored && editorOf(stored);
     const kinds = inLanguage.map((template) => ({
       value: template.kind,
       label: `${t(`mail.kind.${template.kind}`)}${template.is_replaced ? ` ${t("templates.changed")}` : ""}`,
@@ -188,8 +186,8 @@ export function createTemplatesCard() {
     // `data-unsaved` makes the browser ask before the page is left.
     const hasHiddenDraft = [...editors.values()].some((other) => other !== editor && other.isChanged);
     return html`<div class="split" ?data-unsaved=${hasHiddenDraft}>
-        ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}
-        ${languageField(chooser, t("templates.language"), choice("language"))}
+        ${chooser.select("kind", t("templates.choose"), kinds, { value: FIRST_KIND })}
+        ${languageField(chooser, t("templates.language"), { value: pageLanguage })}
       </div>
       ${keyed(editor, editor?.render())}`;
   };

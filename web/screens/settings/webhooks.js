@@ -3,8 +3,12 @@
  * A source is a service that publishes events, and the webhook has a Feed, the state of delivery, for each of its sources.
  */
 
+/** @import { Fields, Values } from "../../ui/fields.js" */
+/** @import { MutationResult } from "../../ui/mutation.js" */
 /** @import { OwnerNames } from "./owners.js" */
-import { post, put, remove } from "../../api/client.js";
+import { lookUp, post, put, remove } from "../../api/client.js";
+import { limits } from "../../api/limits/access.js";
+import { newId } from "../../api/requests.js";
 import { formatInstant } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
@@ -18,6 +22,7 @@ import { t } from "./texts/index.js";
 
 /** @typedef {Access["WebhookResponse"]} Webhook */
 /** @typedef {Access["FeedDelivery"]} Feed */
+/** @typedef {() => Webhook | undefined} FindWebhook Returns the latest data, so that an open form can show newer values. */
 
 /** @type {Feed["source"][]} */
 const SOURCES = ["membership", "campaign", "training", "metrics"];
@@ -50,49 +55,82 @@ function showSecret(name, secret) {
 /**
  * Returns the part of the request about the extra HTTP header that each delivery has. The form never shows the stored
  * value, so the same name with an empty value keeps the header, and emptying both fields removes it.
- * @param {Webhook | undefined} webhook
- * @param {string} headerName
- * @param {string} value
+ * @param {Values} values
  */
-function headerChange(webhook, headerName, value) {
-  const isUnchanged = !value && headerName === (webhook?.header_name ?? "");
+function headerChange(values) {
+  const headerName = values.text("header_name");
+  const value = values.text("header_value");
+  const { changes } = values.diff((from) => ({ name: from.text("header_name") }));
+  const isUnchanged = !value && changes.name === undefined;
   if (isUnchanged) return {};
   const isRemoved = !value && !headerName;
   return { header: isRemoved ? null : { name: headerName, value } };
 }
 
-/**
- * @param {string} name
- * @param {Webhook} [webhook]
- */
-async function addOrChange(name, webhook) {
+/** @type {(fields: Fields, webhook: Webhook | undefined) => unknown} */
+function renderFields(fields, webhook) {
   const choices = SOURCES.map((source) => ({ value: source, label: t(`webhook.source.${source}`) }));
-  const checked = webhook?.feeds.map((feed) => feed.source) ?? [];
-  let newSecret = "";
-  await openFormDialog({
+  const checked = SOURCES.filter((source) => eventsOf(webhook, source).length);
+  const header = limits.SecretHeader;
+  return html`
+    ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, hint: t("webhook.url_hint"), errorMessage: t("webhook.url_invalid") })}
+    ${fields.choices("events", t("webhook.events"), choices, { values: checked, hint: t("webhook.events_hint") })}
+    ${fields.input("header_name", t("webhook.header_name"), { ...header.name, value: webhook?.header_name, isOptional: true, hint: t("webhook.header_name_hint"), errorMessage: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
+    ${fields.input("header_value", t("webhook.header_value"), { ...header.value, isOptional: true, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), errorMessage: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`;
+}
+
+/**
+ * Returns the URL and the events. A source that stays checked keeps its event types, and a newly checked one gets all.
+ * @type {(values: Values, webhook: Webhook | undefined) => Pick<Access["WebhookEdit"], "url" | "events">}
+ */
+function deliveryOf(values, webhook) {
+  const events = values.all("events").flatMap((source) => {
+    const chosen = eventsOf(webhook, source);
+    return chosen.length ? chosen : [source];
+  });
+  return { url: values.text("url"), events: /** @type {Access["WebhookEdit"]["events"]} */ (events) };
+}
+
+/** @type {(values: Values, webhook: Webhook | undefined) => Access["WebhookEdit"]} */
+function bodyOf(values, webhook) {
+  if (!values.all("events").length) throw new ValidationError({ events: t("webhook.events_missing") });
+  return { ...deliveryOf(values, webhook), ...headerChange(values) };
+}
+
+/** @type {(name: string, values: Values, webhook: Webhook | undefined) => Promise<MutationResult>} */
+async function storeChange(name, values, webhook) {
+  const { replaced } = values.diff((from) => deliveryOf(from, webhook));
+  // The server refuses the change if somebody else has made one, or the secret header could go to their URL.
+  const earlier = { ...deliveryOf(values, webhook), ...replaced };
+  await put("/access/connections/{name}/webhook", { path: { name }, body: { ...bodyOf(values, webhook), earlier } });
+  return { successMessage: t("webhook.saved") };
+}
+
+/** @type {(name: string, findWebhook: FindWebhook) => void} */
+function addWebhook(name, findWebhook) {
+  /** @type {Promise<unknown>} */
+  const closed = openFormDialog({
     title: t("webhook.of", { name }),
-    fields: (fields) => html`
-      ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, maxLength: 500, hint: t("webhook.url_hint"), errorMessage: t("webhook.url_invalid") })}
-      ${fields.choices("events", t("webhook.events"), choices, { values: checked, hint: t("webhook.events_hint") })}
-      ${fields.input("header_name", t("webhook.header_name"), { value: webhook?.header_name ?? "", isOptional: true, maxLength: 200, hint: t("webhook.header_name_hint"), errorMessage: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
-      ${fields.input("header_value", t("webhook.header_value"), { isOptional: true, maxLength: 4000, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), errorMessage: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`,
+    limits: limits.WebhookRequest,
+    fields: (fields) => renderFields(fields, findWebhook()),
     save: async (values) => {
-      // A source that stays checked keeps its event types, and a newly checked one gets all.
-      const events = values.all("events").flatMap((source) => {
-        const chosen = eventsOf(webhook, source);
-        return chosen.length ? chosen : [source];
-      });
-      if (!events.length) throw new ValidationError({ events: t("webhook.events_missing") });
-      const header = headerChange(webhook, values.text("header_name"), values.text("header_value"));
-      const body = /** @type {Access["WebhookChange"]} */ ({ url: values.text("url"), events, ...header });
-      const request = { path: { name }, body };
-      if (webhook) await put("/access/connections/{name}/webhook", request);
-      else newSecret = (await post("/access/connections/{name}/webhook", request)).secret;
+      const body = { ...bodyOf(values, undefined), secret_id: values.id };
+      const { secret } = await post("/access/connections/{name}/webhook", { path: { name }, body });
+      closed.then(() => showSecret(name, secret));
       return { successMessage: t("webhook.saved") };
     },
+    change: (values) => storeChange(name, values, findWebhook()),
   });
-  if (newSecret) await showSecret(name, newSecret);
 }
+
+/** @type {(name: string, findWebhook: FindWebhook) => unknown} */
+const changeWebhook = (name, findWebhook) =>
+  openFormDialog({
+    title: t("webhook.of", { name }),
+    limits: limits.WebhookEdit,
+    fields: (fields) => renderFields(fields, findWebhook()),
+    change: (values) => storeChange(name, values, findWebhook()),
+  });
 
 /**
  * This makes the user the webhook's owner, so it is also how a suspended one is taken over.
@@ -103,7 +141,7 @@ function rotateSecret({ name, url, suspended_at }) {
   const about = suspended_at ? t("webhook.take_over_about", { url }) : t("webhook.new_secret_about");
   const question = { title: `${confirmLabel}: ${name}`, message: `${about} ${t("connections.you_own")}`, confirmLabel };
   return confirmAndMutate({ ...question, isDestructive: false }, async () => {
-    const body = { overlap_seconds: OVERLAP_SECONDS };
+    const body = { id: newId(), overlap_seconds: OVERLAP_SECONDS };
     const { secret } = await post("/access/connections/{name}/webhook/secret", { path: { name }, body });
     showSecret(name, secret);
   });
@@ -131,7 +169,7 @@ const retry = (name) =>
 /** @param {string} name */
 const sendTest = (name) =>
   runMutation(async () => {
-    const { status, error } = await post("/access/connections/{name}/webhook/test", { path: { name }, body: {} });
+    const { status, error } = await lookUp("/access/connections/{name}/webhook/test", { path: { name }, body: {} });
     const answer = status && t(error ? "webhook.answered" : "webhook.test_accepted", { status: String(status) });
     openDialog(
       t("webhook.test_of", { name }),
@@ -169,18 +207,19 @@ function feedRow(webhook, feed) {
 /**
  * The part of a connection's card that shows its webhook, or offers one.
  * @param {string} name
- * @param {Webhook | undefined} webhook
+ * @param {FindWebhook} findWebhook
  * @param {OwnerNames} ownerNames
  */
-export function renderWebhookSection(name, webhook, ownerNames) {
+export function renderWebhookSection(name, findWebhook, ownerNames) {
+  const webhook = findWebhook();
   const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
   if (!webhook)
-    return html`<div class="buttons">${button(t("webhook.add"), () => addOrChange(name), { ...options, icon: "plus" })}</div>`;
+    return html`<div class="buttons">${button(t("webhook.add"), () => addWebhook(name, findWebhook), { ...options, icon: "plus" })}</div>`;
   const isFailing = !webhook.suspended_at && webhook.feeds.some((feed) => feed.failures);
   const newSecretButton = webhook.suspended_at
     ? button(t("webhook.take_over"), () => rotateSecret(webhook), { ariaContext: name })
     : button(t("webhook.new_secret"), () => rotateSecret(webhook), options);
-  const editButtons = html`${button(t("webhook.change"), () => addOrChange(name, webhook), options)} ${newSecretButton}`;
+  const editButtons = html`${button(t("webhook.change"), () => changeWebhook(name, findWebhook), options)} ${newSecretButton}`;
   return html`<div class="webhook">
     <h3>${t("webhook.title")}</h3>
     ${renderSuspensionNotice(webhook, t("webhook.suspended"))}

@@ -2,6 +2,7 @@
 
 /** @import { Resource } from "../../ui/resource.js" */
 import { getAll, patch, post } from "../../api/client.js";
+import { limits } from "../../api/limits/membership.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
 import { topicName, withLabels } from "../../texts/names.js";
 import { ValidationError } from "../../ui/errors.js";
@@ -36,7 +37,7 @@ function addWord(kind) {
     submitLabel: t("words.add"),
     fields: (fields) =>
       fields.input("word", t("words.word"), {
-        maxLength: 50,
+        ...limits.WordRequest.word,
         hint: t("words.final"),
         errorMessage: t("words.invalid"),
         apiNames: ["words", "label"],
@@ -54,15 +55,14 @@ function addWord(kind) {
   });
 }
 
+/** @param {Partial<Record<string, boolean>>} isRetiredByWord Only the topics that change. */
+async function storeRetired(isRetiredByWord) {
+  const topics = Object.entries(isRetiredByWord).map(([word, isRetired]) => ({ word, retired: Boolean(isRetired) }));
+  if (topics.length) await patch("/campaign/topics", { body: { topics } });
+}
+
 /** @param {Word[]} topics */
 function chooseTopics(topics) {
-  /** @type {(changed: Word[], isUndo: boolean) => Promise<void>} */
-  const toggle = async (changed, isUndo) => {
-    for (const { word, retired } of changed) {
-      const wasRetired = Boolean(retired);
-      await patch("/campaign/topics/{word}", { path: { word }, body: { retired: isUndo ? wasRetired : !wasRetired } });
-    }
-  };
   const choices = topics
     .map(({ word, label }) => ({ value: word, label }))
     .sort((a, b) => compareTexts(a.label, b.label));
@@ -74,11 +74,12 @@ function chooseTopics(topics) {
         values: offeredWords,
         hint: t("words.topic.choose_hint"),
       }),
-    save: async (values) => {
-      // A topic has changed if it was retired and is now checked, or was offered and is now unchecked.
-      const changed = topics.filter(({ word, retired }) => values.all("offered").includes(word) === retired);
-      await toggle(changed, false);
-      return { successMessage: t("words.topic.saved"), undo: () => toggle(changed, true) };
+    change: async (values) => {
+      const { changes, earlier } = values.diff((from) =>
+        Object.fromEntries(topics.map(({ word }) => [word, !from.all("offered").includes(word)])),
+      );
+      await storeRetired(changes);
+      return { successMessage: t("words.topic.saved"), undo: () => storeRetired(earlier) };
     },
   });
 }

@@ -127,9 +127,9 @@ class ApplicationEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return settings.get_rule(session)
 
-    @http("PUT", "/joining/rule", "membership:appoint")
+    @http("PATCH", "/joining/rule", "membership:appoint")
     def set_joining_rule(
-        self, session: Session, body: settings.JoiningRule
+        self, session: Session, body: settings.JoiningRulePatch
     ) -> settings.JoiningRule:
         """Set the fee, and whether new members need approval. Needs a party-wide token.
 
@@ -138,12 +138,12 @@ class ApplicationEntrypoints(EntrypointsBase):
         """
         tree = self.authorise_unit(session, ROOT)
         before = settings.get_rule(session)
-        if (before.payment_url, before.fee_text) != (body.payment_url, body.fee_text):
+        after = settings.change_rule(session, body)
+        if (before.payment_url, before.fee_text) != (after.payment_url, after.fee_text):
             _, chair_ids = nearest_chairs(session, tree, ROOT)
             mail = MailRequested(kind="payment_changed", to_ids=chair_ids, unit=ROOT)
             outbox.append(session, mail)
-        settings.set_rule(session, body)
-        return body
+        return after
 
     @http("GET", "/applications", PERSONAL_SCOPE)
     def list_applications(

@@ -1,6 +1,6 @@
 """The party's settings for joining: the fee, and whether new members need approval."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated
 
 from marshmallow import validate
@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.contracts.recipients import Fee
 from infra.database import Base, upsert_all
 from infra.validation.fields import Text
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes, provided_fields
 
 
 class JoiningSettings(Base):
@@ -24,16 +24,20 @@ class JoiningSettings(Base):
     payment_url: Mapped[str | None] = mapped_column(String(500))
 
 
+FeeText = Annotated[str | None, Text(max_length=300)]
+PaymentUrl = Annotated[
+    str | None,
+    Text(max_length=500, metadata={"example": "https://party.example/pay"}),
+    validate.URL(schemes={"https"}, error="Not an https:// address."),
+]
+
+
 @dataclass(frozen=True, kw_only=True)
 class JoiningFee:
     """The joining form's text about the fee, and the URL at which new members pay."""
 
-    fee_text: Annotated[str | None, Text(max_length=300)] = None
-    payment_url: Annotated[
-        str | None,
-        Text(max_length=500, metadata={"example": "https://party.example/pay"}),
-        validate.URL(schemes={"https"}, error="Not an https:// address."),
-    ] = None
+    fee_text: FeeText = None
+    payment_url: PaymentUrl = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,6 +45,15 @@ class JoiningRule(JoiningFee):
     """The fee details, and whether applicants need a registrar's approval to become members."""
 
     needs_approval: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningRulePatch:
+    """A partial update. Omitted fields are left unchanged."""
+
+    fee_text: FeeText = UNSET
+    payment_url: PaymentUrl = UNSET
+    needs_approval: bool = UNSET
 
 
 def get_rule(session: Session) -> JoiningRule:
@@ -53,5 +66,10 @@ def get_fee(session: Session) -> Fee:
     return Fee(fee_text=rule.fee_text or "", payment_link=rule.payment_url or "")
 
 
-def set_rule(session: Session, rule: JoiningRule) -> None:
-    upsert_all(session, JoiningSettings, [{"id": 1, **vars(rule)}], overwrite=vars(rule))
+def change_rule(session: Session, request: JoiningRulePatch) -> JoiningRule:
+    """Store the fields that the request has, and return the whole rule."""
+    changes = provided_fields(request)
+    rule = replace(get_rule(session), **changes)
+    if changes:
+        upsert_all(session, JoiningSettings, [{"id": 1, **vars(rule)}], overwrite=changes)
+    return rule

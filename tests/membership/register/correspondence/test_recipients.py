@@ -1,6 +1,5 @@
 """Tests what mail learns about members and prospects."""
 
-from dataclasses import replace
 from datetime import date
 from uuid import UUID, uuid4
 
@@ -9,7 +8,7 @@ from sqlalchemy import select, update
 
 from infra.database import Database
 from infra.localisation import clock
-from services.membership.joining.applications.settings import get_rule, set_rule
+from services.membership.joining.applications.settings import JoiningRulePatch, change_rule
 from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
@@ -124,7 +123,7 @@ def test_prospect_who_joined_is_told_the_members_fee(database: Database, vault: 
     prospect = create_prospect(database, vault)
     seed_member(database, vault, prospect_id=prospect.id, paid_until=date(2024, 12, 31))
     with database.transaction() as session:
-        set_rule(session, replace(get_rule(session), fee_text="200 kr"))
+        change_rule(session, JoiningRulePatch(fee_text="200 kr"))
 
     (recipient,) = recipients(database, vault, prospect.id).recipients
 

@@ -34,6 +34,7 @@ export default {
   "roles.appoint_title": "Appoint {name}",
   "roles.appointed": "{name} is now {role} in {unit}.",
   "roles.appointed_after": "{name} is now {role} in {unit}, after {other}.",
+  "roles.ended_own": "Your role has ended.",
   "roles.handed_over": "You have handed over the role.",
   "roles.held_by": "Present {role}: {names}",
   "roles.only_one": "The unit can have only one {role}.",
@@ -42,15 +43,14 @@ export default {
   "roles.add": "Add one more",
   "roles.add_about": "Nobody leaves. They share the role.",
   "roles.choose_succession": "Choose what happens to the present holder.",
-  "roles.only_ended":
-    "{name} is no longer {role}, but the successor could not be appointed. Try again, or appoint somebody else.",
-  "roles.only_appointed": "The successor is appointed, but {name} is still {role}. End that role under “Board”.",
   "roles.next.invited": "An invitation is on its way by mail, and is valid for seven days.",
   "roles.next.no_address": "No invitation can be sent without an e-mail address. Enter one under “Invite”.",
   "roles.next.passkey": "They can already sign in, so no invitation is needed.",
   "roles.next.shared": "To sign in, they need an e-mail address of their own. Enter it under “Invite”.",
   "roles.next.uninvited": "No invitation has been sent. Choose “Invite”.",
   "roles.next.waiting": "An invitation is sent by mail as soon as possible.",
+  "roles.refused.stale":
+    "Somebody else has just ended that holder’s role, so nothing was saved. Check who holds the role, and save again.",
   "roles.refused.taken": "The unit can have only one {role}, and has one already. End that role first.",
   "roles.rights.leadership":
     "{name} may do everything in {unit}: see, change, export and erase the members’ personal data, lead the activities, send mailings, set targets, and appoint and remove others.",

@@ -32,6 +32,7 @@ export default {
   "roles.appoint_title": "Utse {name}",
   "roles.appointed": "{name} är nu {role} i {unit}.",
   "roles.appointed_after": "{name} är nu {role} i {unit}, efter {other}.",
+  "roles.ended_own": "Ditt uppdrag är avslutat.",
   "roles.handed_over": "Du har lämnat över uppdraget.",
   "roles.held_by": "Nuvarande {role}: {names}",
   "roles.only_one": "Enheten kan bara ha en {role}.",
@@ -40,16 +41,14 @@ export default {
   "roles.add": "Lägg till en till",
   "roles.add_about": "Ingen slutar. De delar på uppdraget.",
   "roles.choose_succession": "Välj vad som händer med den som har uppdraget nu.",
-  "roles.only_ended":
-    "{name} är inte längre {role}, men efterträdaren kunde inte utses. Försök igen, eller utse någon annan.",
-  "roles.only_appointed":
-    "Efterträdaren är utsedd, men {name} är fortfarande {role}. Avsluta det uppdraget under ”Styrelse”.",
   "roles.next.invited": "En inbjudan är på väg med e-post, och gäller i sju dagar.",
   "roles.next.no_address": "Ingen inbjudan kan skickas utan e-postadress. Lägg in en under ”Bjud in”.",
   "roles.next.passkey": "Hen kan redan logga in, så ingen inbjudan behövs.",
   "roles.next.shared": "För att logga in behövs en egen e-postadress. Lägg in den under ”Bjud in”.",
   "roles.next.uninvited": "Ingen inbjudan har skickats. Välj ”Bjud in”.",
   "roles.next.waiting": "En inbjudan skickas med e-post så snart det går.",
+  "roles.refused.stale":
+    "Någon annan har just avslutat det uppdraget, så inget sparades. Se vem som har uppdraget, och spara igen.",
   "roles.refused.taken": "Enheten kan bara ha en {role}, och har redan en. Avsluta det uppdraget först.",
   "roles.rights.leadership":
     "{name} får göra allt i {unit}: se, ändra, exportera och radera medlemmarnas personuppgifter, leda verksamheten, göra utskick, sätta mål, och utse och avsätta andra.",

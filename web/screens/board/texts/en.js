@@ -186,6 +186,8 @@ export default {
   "board.not_invited": "{names} cannot be invited without a working e-mail address of their own.",
   "board.refused.late":
     "After more than 30 days, no invitations are sent, and you would lose the right to send them. First appoint and invite the new {role.leadership} under “Board”.",
+  "board.refused.stale":
+    "Somebody else has just changed the unit’s roles, so nothing was saved. The form shows the present holders. Check it, and save again.",
   "board.saved": "The new board is saved.",
   "board.refused.no_chair": "A board must have a {role.leadership}. Choose who was elected.",
   "board.refused.unchosen": "Choose the member who was elected.",
@@ -201,7 +203,6 @@ export default {
   "roles.end_submit": "End the role",
   "roles.end_title": "End the role?",
   "roles.ended": "{name} is no longer {role} in {unit}.",
-  "roles.ended_own": "Your role has ended.",
   "roles.enter_address": "Enter it under “Invite”.",
   "roles.invite": "New invitation",
   "roles.invite_about":
@@ -209,6 +210,7 @@ export default {
   "roles.invite_first": "Invite",
   "roles.invite_submit": "Send invitation",
   "roles.invite_title": "Invite {name}?",
+  "roles.not_invited_yet": "The e-mail address is saved, but {name} is not invited yet.",
   "roles.invited": "An invitation is on its way to {name}.",
   "roles.invited_until": "Valid until {time}",
   "roles.mailbox":

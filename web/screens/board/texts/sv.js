@@ -186,6 +186,8 @@ export default {
   "board.not_invited": "{names} kan inte bjudas in utan en egen e-postadress som fungerar.",
   "board.refused.late":
     "Efter mer än 30 dagar skickas inga inbjudningar, och du skulle förlora rätten att skicka dem. Utse och bjud först in en ny {role.leadership} under ”Styrelse”.",
+  "board.refused.stale":
+    "Någon annan har just ändrat enhetens uppdrag, så inget sparades. Formuläret visar vilka som har dem nu. Kontrollera det, och spara igen.",
   "board.saved": "Den nya styrelsen är sparad.",
   "board.refused.no_chair": "En styrelse måste ha {role.leadership}. Ange vem som valdes.",
   "board.refused.unchosen": "Välj medlemmen som valdes.",
@@ -201,7 +203,6 @@ export default {
   "roles.end_submit": "Avsluta uppdraget",
   "roles.end_title": "Avsluta uppdraget?",
   "roles.ended": "{name} är inte längre {role} i {unit}.",
-  "roles.ended_own": "Ditt uppdrag är avslutat.",
   "roles.enter_address": "Lägg in den under ”Bjud in”.",
   "roles.invite": "Ny inbjudan",
   "roles.invite_about":
@@ -209,6 +210,7 @@ export default {
   "roles.invite_first": "Bjud in",
   "roles.invite_submit": "Skicka inbjudan",
   "roles.invite_title": "Bjuda in {name}?",
+  "roles.not_invited_yet": "E-postadressen är sparad, men {name} är inte inbjuden än.",
   "roles.invited": "En inbjudan är på väg till {name}.",
   "roles.invited_until": "Gäller till {time}",
   "roles.mailbox":

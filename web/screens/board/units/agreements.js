@@ -2,7 +2,7 @@
 
 /** @import { Session, Unit } from "../../../types.js" */
 import { getAll, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/membership.js";
 import { addDays, formatDate, formatDay, today } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -35,14 +35,15 @@ const voidAgreement = (id) =>
 
 /** @param {Unit} unit */
 export function addAgreement(unit) {
-  const id = newId();
   const day = today();
   return openFormDialog({
     title: t("units.agree_with", { unit: unit.name }),
+    limits: limits.SupportAgreementRequest,
     fields: (fields) => html`
-      ${fields.textarea("text", t("units.what"), { maxLength: 2000, rows: 4, hint: t("units.what_hint"), errorMessage: t("units.what_invalid") })}
+      ${fields.textarea("text", t("units.what"), { rows: 4, hint: t("units.what_hint"), errorMessage: t("units.what_invalid") })}
       ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), errorMessage: t("units.until_invalid") })}`,
     save: async (values) => {
+      const { id } = values;
       const body = { id, unit: unit.code, agreed_on: day, text: values.text("text"), until: values.text("until") };
       await post("/membership/support-agreements", { body });
       return { successMessage: t("units.agreed"), undo: () => voidAgreement(id) };

@@ -1,7 +1,8 @@
 /** A branch's associations are created, renamed and closed here. */
 
+/** @import { Fields, Values } from "../../../ui/fields.js" */
 import { getAll, patch, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { limits } from "../../../api/limits/membership.js";
 import { today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { openDialog } from "../../../ui/dialog.js";
@@ -40,26 +41,37 @@ export async function checkNameIsFree(query, code, name, errorMessage) {
 }
 
 /**
- * @param {{title: string, branch: string, code: string, name?: string}} association
- * @param {(name: string) => Promise<import("../../../ui/mutation.js").MutationResult>} save
+ * Gives a unit the name in a form, if the user has changed it.
+ * @param {Values} values
+ * @param {string} code
+ * @param {Parameters<typeof checkNameIsFree>[0]} namesakes The units whose names it must differ from.
+ * @param {string} errorMessage As for `checkNameIsFree`.
  */
-const askForName = ({ title, branch, code, name }, save) =>
-  openFormDialog({
-    title,
-    fields: (fields) => fields.input("name", t("associations.name"), { value: name, maxLength: 200 }),
-    save: async (values) => {
-      const chosen = values.text("name");
-      await checkNameIsFree({ parent: branch }, code, chosen, t("associations.name_taken"));
-      return save(chosen);
-    },
-  });
+export async function saveName(values, code, namesakes, errorMessage) {
+  const { name } = values.diff((from) => ({ name: from.text("name") })).changes;
+  if (!name) return;
+  await checkNameIsFree(namesakes, code, name, errorMessage);
+  await patchUnit(code, { name });
+}
+
+/** @type {(fields: Fields, value?: string) => unknown} */
+const nameField = (fields, value) =>
+  fields.input("name", t("associations.name"), { ...limits.UnitRequest.name, value });
 
 /** @param {string} branch */
 function create(branch) {
-  const code = `${branch}-${newId().slice(0, 8)}`;
-  return askForName({ title: t("associations.new"), branch, code }, async (name) => {
-    await post("/membership/units", { body: { code, name, kind: "association", parent: branch } });
-    return { successMessage: t("associations.created"), undo: () => patchUnit(code, { open: false }) };
+  const codeOf = (/** @type {Values} */ values) => `${branch}-${values.id.slice(0, 8)}`;
+  return openFormDialog({
+    title: t("associations.new"),
+    fields: (fields) => nameField(fields),
+    save: async (values) => {
+      const code = codeOf(values);
+      const name = values.text("name");
+      await checkNameIsFree({ parent: branch }, code, name, t("associations.name_taken"));
+      await post("/membership/units", { body: { code, name, kind: "association", parent: branch } });
+      return { successMessage: t("associations.created"), undo: () => patchUnit(code, { open: false }) };
+    },
+    change: (values) => saveName(values, codeOf(values), { parent: branch }, t("associations.name_taken")),
   });
 }
 
@@ -68,9 +80,13 @@ function create(branch) {
  * @param {Association} association
  */
 const rename = (branch, { unit: code, name }) =>
-  askForName({ title: t("associations.rename"), branch, code, name }, async (chosen) => {
-    await patchUnit(code, { name: chosen });
-    return { successMessage: t("associations.renamed"), undo: () => patchUnit(code, { name }) };
+  openFormDialog({
+    title: t("associations.rename"),
+    fields: (fields) => nameField(fields, name),
+    change: async (values) => {
+      await saveName(values, code, { parent: branch }, t("associations.name_taken"));
+      return { successMessage: t("associations.renamed"), undo: () => patchUnit(code, { name }) };
+    },
   });
 
 /** @param {Association} association */

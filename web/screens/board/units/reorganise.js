@@ -1,91 +1,74 @@
 /** Districts and branches are added, renamed, moved and merged here. */
 
 import { getAll, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
-import { getUnit } from "../../../api/session.js";
+import { limits } from "../../../api/limits/membership.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
-import { confirmAndMutate, navigateWithToast } from "../../../ui/mutation.js";
+import { confirmAndMutate } from "../../../ui/mutation.js";
 import { openPicker } from "../../../ui/pickers.js";
+import { withFinalNotice } from "../../../ui/submission.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
-import { checkNameIsFree, hasAssociations, patchUnit, renderAddAssociationButton } from "./associations.js";
+import { checkNameIsFree, hasAssociations, patchUnit, renderAddAssociationButton, saveName } from "./associations.js";
 
 /** @typedef {Access["PlacedUnit"]} PlacedUnit */
-
-const POLL_MS = 200;
-const MAX_POLLS = 25;
-
-/**
- * Membership stores a unit's change, but the unit's page reads its heading from the access service, which learns of the
- * change a moment later. This waits for that, and gives up silently after five seconds.
- * @param {string} code
- * @param {(unit: PlacedUnit) => boolean} isChanged
- */
-async function waitForUnit(code, isChanged) {
-  for (let poll = 0; poll < MAX_POLLS; poll++) {
-    if (await getUnit(code).then(isChanged, () => false)) return;
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-  }
-}
-
-/** @type {(code: string, name: string) => Promise<void>} */
-const setName = (code, name) => patchUnit(code, { name }).then(() => waitForUnit(code, (unit) => unit.name === name));
 
 /**
  * Returns a code that is readable in the unit's public URL, and that no other unit has.
  * @param {string} name
+ * @param {string} id Its end tells units of the same name apart.
  */
-function codeOf(name) {
+function codeOf(name, id) {
   const words = name
     .normalize("NFD")
     .replace(/\p{M}/gu, "")
     .toLowerCase()
     .slice(0, 30)
     .match(/[a-z0-9]+/g);
-  return [...(words ?? []), newId().slice(-4)].join("-");
+  return [...(words ?? []), id.slice(-4)].join("-");
 }
 
 /**
  * @param {"district" | "branch"} kind
  * @param {string} parent
  */
-function create(kind, parent) {
-  /**
-   * The same name gets the same code, so that a second attempt is a replay.
-   * @type {Map<string, string>}
-   */
-  const codes = new Map();
-  return openFormDialog({
+const create = (kind, parent) =>
+  openFormDialog({
     title: t(`reorganise.new_${kind}`),
+    limits: limits.UnitRequest,
     fields: (fields) => html`
-      ${fields.input("name", t("reorganise.name"), { maxLength: 200 })}
-      ${fields.input("population", t("targets.population"), { type: "number", min: 0, isOptional: true, hint: t("reorganise.population_hint") })}`,
+      ${fields.input("name", t("reorganise.name"))}
+      ${fields.input("population", t("targets.population"), { type: "number", isOptional: true, hint: t("reorganise.population_hint") })}`,
     save: async (values) => {
       const name = values.text("name");
-      const code = codes.get(name) ?? codeOf(name);
-      codes.set(name, code);
+      const code = codeOf(name, values.id);
       await checkNameIsFree({ kind }, code, name, t("reorganise.name_taken"));
       const population = values.optional("population") ? values.number("population") : null;
       await post("/membership/units", { body: { code, name, kind, parent, population } });
-      await waitForUnit(code, () => true);
-      return { successMessage: t("reorganise.created", { name }), undo: () => patchUnit(code, { open: false }) };
+      const undo = () => patchUnit(code, { open: false });
+      return { successMessage: t("reorganise.created", { name }), undo, stored: code };
+    },
+    change: async (values, first) => {
+      // Only the name of a stored unit can be edited.
+      const { changes } = values.diff((from) => ({ population: from.text("population") }));
+      if ("population" in changes) return withFinalNotice(first);
+      await saveName(values, first?.stored, { kind }, t("reorganise.name_taken"));
+      return { successMessage: t("reorganise.created", { name: values.text("name") }) };
     },
   });
-}
 
 /** @param {PlacedUnit} unit */
 const rename = ({ code, kind, name }) =>
   openFormDialog({
     title: t("associations.rename"),
-    fields: (fields) => fields.input("name", t("reorganise.name"), { value: name, maxLength: 200 }),
-    save: async (values) => {
-      await checkNameIsFree({ kind }, code, values.text("name"), t("reorganise.name_taken"));
-      await setName(code, values.text("name"));
-      return { successMessage: t("reorganise.renamed"), undo: () => setName(code, name) };
+    limits: limits.UnitPatch,
+    fields: (fields) => fields.input("name", t("reorganise.name"), { value: name }),
+    change: async (values) => {
+      await saveName(values, code, { kind }, t("reorganise.name_taken"));
+      return { successMessage: t("reorganise.renamed"), undo: () => patchUnit(code, { name }) };
     },
   });
 
@@ -122,7 +105,6 @@ async function move({ code, name, ancestors: [parent] }) {
     },
     async () => {
       await patchUnit(code, { parent: target.code });
-      await waitForUnit(code, ({ ancestors }) => ancestors[0] === target.code);
       return { successMessage: t("reorganise.moved", names) };
     },
   );
@@ -146,7 +128,7 @@ async function merge({ code, kind, name }, roleUnit) {
     },
     async () => {
       await post("/membership/units/{code}/merge", { path: { code }, body: { into: target.code } });
-      return navigateWithToast(buildUrl(`/units/${target.code}`), t("reorganise.merged", names));
+      return { successMessage: t("reorganise.merged", names), goTo: buildUrl(`/units/${target.code}`) };
     },
     (error) => (error.code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined),
   );

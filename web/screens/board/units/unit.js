@@ -19,7 +19,7 @@
 /** @import { OverdueToDos } from "./undone.js" */
 import { get, getAll } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { getUnit, sessionHasScope } from "../../../api/session.js";
+import { sessionHasScope } from "../../../api/session.js";
 import { isMeasured, renderNotMeasured } from "../../../features/goals/goal_card.js";
 import { createMainGoalCards } from "../../../features/goals/main_goals.js";
 import { renderBreakDownButton } from "../../../features/goals/target_links.js";
@@ -190,7 +190,8 @@ function createDetailsView(code, session) {
 /** @type {Screen} */
 export default function unitScreen({ session, unit: menuUnit, path }) {
   const code = path.code ?? "";
-  const unitResource = createResource(() => getUnit(code));
+  // The access service learns of a change to the unit a moment after membership has stored it, so ask it to wait.
+  const unitResource = createResource(() => get("/access/unit-tree/{code}", { path: { code }, query: { wait: true } }));
   const renderDetails = createDetailsView(code, session);
 
   /** @param {PlacedUnit} unit */

@@ -34,7 +34,7 @@ NETWORK = Path(__file__).parent / "harness/network.js"
 def installation(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Installation]:
-    env = SHARED | CACHED_FILES | STORED_STATE
+    env = SHARED | CACHED_FILES | STORED_STATE | {"SAMTAL_WEBHOOK_NETWORKS": "127.0.0.1/32"}
     if os.getenv("DATABASE") == "postgresql":
         env |= clone_all_databases(request.getfixturevalue("databases"), "actions")
     with closing(fork_server.start(SERVICES, tmp_path_factory.mktemp("actions"), env)) as running:

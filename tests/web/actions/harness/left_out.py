@@ -17,6 +17,8 @@ ALWAYS = {
     "membership.panel_draw.seed": "It is a random number, which serves as the request's id.",
     "access.person_session.active_at": "Any request of the page prolongs the session.",
     "access.challenge": "The page asks for one before it knows whether it is needed.",
+    "access.connection.secret_digest": "It is random. The cases use the secret that is shown.",
+    "access.webhook.secret.secret": "As a connection's secret.",
     "metrics.scoreboard_version": "It counts batches of events, whose sizes vary.",
 }
 """What reading or retrying changes."""

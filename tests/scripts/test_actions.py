@@ -1,0 +1,47 @@
+"""Tests scripts/node/actions.mjs on a web folder of a few files."""
+
+import subprocess
+
+import pytest
+
+from tests.support.process import PROJECT
+
+pytestmark = pytest.mark.servers("node")
+
+CORE = {
+    "api/client.js": "export function post(path, body) {}\nexport function lookUp(path, body) {}",
+    "ui/mutation.js": "export function runMutation(action) {}",
+}
+IMPORTS = """import { lookUp, post } from "../api/client.js";
+import { runMutation } from "../ui/mutation.js";
+const add = () => post("/campaign/a", {});
+"""
+ALLOWED = {
+    "one_write": "runMutation(add);",
+    "two_services": 'runMutation(async () => { await add(); await post("/mail/b", {}); });',
+    "either": 'runMutation(() => (window.a ? add() : post("/campaign/b", {})));',
+    "early_return": "runMutation(() => { if (window.a) return add(); return add(); });",
+    "read_first": 'runMutation(async () => { await lookUp("/campaign/b", {}); await add(); });',
+}
+REFUSED = {
+    "two_writes": 'runMutation(async () => { await add(); await post("/campaign/b", {}); });',
+    "loop": "runMutation(async () => { for (const row of window.rows) await add(row); });",
+    "map": "runMutation(() => Promise.all(window.rows.map(add)));",
+    "form": "openForm({ fields() {}, async save() { await add(); await add(); } });",
+    "undo": "runMutation(async () => { await add(); return { undo: () => add().then(add) }; });",
+    "no_action": "window.onclick = add;",
+}
+
+
+def test_a_second_write_to_a_service_and_a_write_outside_any_action_are_refused(tmp_path):
+    screens = {f"screens/{name}.js": IMPORTS + code for name, code in (ALLOWED | REFUSED).items()}
+    for name, text in (CORE | screens).items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text, "utf-8")
+    subprocess.run([PROJECT / "scripts/servers-install", "node"], check=True)
+
+    command = ["node", PROJECT / "scripts/node/actions.mjs", "--check", "--web", tmp_path]
+    faults = subprocess.check_output(command, text=True).splitlines()
+
+    files = {fault.split(":")[0] for fault in faults if fault.startswith("web/")}
+    assert files == {f"web/screens/{name}.js" for name in REFUSED}

@@ -16,6 +16,7 @@ from infra.domain.organisation.units import Units, load_tree
 from infra.validation.schema import EmptyRequest
 from services.training.completions.schemas import CompletionIds, CompletionRequest, SessionReport
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
+from services.training.obligations.schemas import ConversationOffers, OfferRequest
 from services.training.service import TrainingService
 from tests.training.factories import (
     MEMBER,
@@ -98,3 +99,23 @@ def test_voiding_several_completions_locks_each_table_once_and_in_order(
     service.void_completions(CompletionIds(completion_ids=ids))
 
     assert locked_tables == ["known_member", "course_session", "obligation"]
+
+
+@pytest.mark.usefixtures("fixed_now")
+def test_replacing_an_offer_locks_member_then_session_then_obligation(
+    database: Database, locked_tables: list[str]
+) -> None:
+    with database.transaction() as session:
+        tree = load_tree(session)
+        join(session, MEMBER)
+        session_id = plan(session, tree, course(session, tree)).id
+    first = OfferRequest(member_id=MEMBER, session_id=session_id, offered_on=NOW.date())
+    second = OfferRequest(member_id=MEMBER, session_id=session_id, offered_on=NOW.date())
+    service = worker_factory(TrainingService, database=database, units=Units(), caller=Mock())
+    service.record_offer(ConversationOffers(offers=[first]))
+    locked_tables.clear()
+
+    service.record_offer(ConversationOffers(offers=[second], replaces=[first.id]))
+
+    first_locks = list(dict.fromkeys(locked_tables))
+    assert first_locks == ["known_member", "course_session", "obligation"]

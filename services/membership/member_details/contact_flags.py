@@ -19,7 +19,7 @@ a `turned_on` row on 9 May, she wants mailings.
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
@@ -49,6 +49,12 @@ from services.membership.member_details.member import Member, check_not_erased_o
 RECORDED_CHANNELS = ("mail", "mailings", "calls")
 TURNED_OFF = "turned_off"
 TURNED_ON = "turned_on"
+
+REPETITION_WINDOW = timedelta(minutes=5)
+"""How soon an officer's second report of an opt-out is taken for a repeated request.
+
+It is short, because this service is not told when a member turns invitations or reminders on again.
+"""
 
 
 class CallChoice(Base):
@@ -157,9 +163,9 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
 
 
 def _is_repeated(session: Session, member_id: UUID, channel: str) -> bool:
-    """Return whether the opt-out was recorded today, and the member has not taken it back."""
+    """Return whether the opt-out has just been recorded, and the member has not taken it back."""
     stored = session.get(OptOut, (member_id, channel))
-    if stored is None or clock.day_of(stored.recorded_at) != clock.today():
+    if stored is None or stored.recorded_at < clock.now() - REPETITION_WINDOW:
         return False
     if channel == "calls":
         choice = session.get(CallChoice, member_id)

@@ -22,7 +22,7 @@ from services.membership.member_details.member_fields import COLUMNS
 @dataclass(frozen=True, kw_only=True)
 class Revised:
     revision: Annotated[str | None, Text(max_length=16)] = None
-    """The record's `revision` when you read it. If it has changed since, the response is 409."""
+    """The record's `revision` when you read it. If it has changed since, a change gets a 409."""
 
 
 COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)

@@ -280,6 +280,7 @@ class PrivacyEntrypoints(EntrypointsBase):
 
         An officer must have just used their passkey.
         """
+        self.caller.require("membership:write")
         lock_identities(session)
         record_id = derive_record_id(vault, member_id, body)
         made_earlier = session.get(Member, record_id)
@@ -287,7 +288,6 @@ class PrivacyEntrypoints(EntrypointsBase):
             return describe_code_name(vault, made_earlier)
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_recent_auth()
-        self.caller.require("membership:write")
         return pseudonymise(session, tree, vault, member, record_id)
 
     @timer(interval=3600, eager=True)

@@ -6,6 +6,7 @@ from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 from unittest.mock import Mock
+from uuid import uuid4
 from zipfile import ZipFile
 
 import pytest
@@ -57,6 +58,20 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     roles, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
     assert roles["answer"] == "add"
     assert finding["title"] == "1 e-postadress är ogiltig"
+
+
+@pytest.mark.parametrize(("step", "status"), [("read", "read"), ("preview", "previewed")])
+def test_repeated_request_does_not_start_the_work_again(
+    membership: Client, step: str, status: str
+) -> None:
+    uploader = Uploader(membership, membership.token(unit="1284"))
+    import_id = uploader.upload(b"Medlemsnr;Namn\n17;Dag Ek", "1284")
+    uploader.preview(import_id)
+    body = {"id": str(uuid4())}
+    uploader.call("POST", f"/{import_id}/{step}", body)
+    uploader.wait(import_id)
+
+    assert uploader.call("POST", f"/{import_id}/{step}", body)["status"] == status
 
 
 def test_import_is_hidden_from_units_above(membership: Client) -> None:

@@ -12,6 +12,7 @@ import pytest
 from infra.localisation.clock import today
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
+from tests.membership.joining.prospects.registration import post_prospect
 from tests.support.branches import unused_branch
 
 UNIT = unused_branch()
@@ -105,6 +106,23 @@ def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) ->
     (spam,) = (key for key, name in prospects(embedded).items() if name == "Kim Ek")
     assert embedded.call("POST", "membership", "/prospects/discard", {"prospect_ids": [spam]}).ok
     assert [count_prospects(embedded, activity_id) for activity_id in (first, second)] == [0, 0]
+
+
+def test_spam_is_discarded_together_or_not_at_all(embedded: System) -> None:
+    names = {"Skräp Ett", "Skräp Två"}
+    for name in names:
+        register(embedded, name=name)
+    spam = [key for key, name in prospects(embedded).items() if name in names]
+    membership = Client.of(embedded.running["membership"])
+    without_request = post_prospect(membership, name="Pia Papper")["id"]
+
+    status, _ = membership.post("/prospects/discard", {"prospect_ids": [*spam, without_request]})
+    assert status == 409
+    assert names <= set(prospects(embedded).values())
+
+    for _ in range(2):
+        assert membership.post("/prospects/discard", {"prospect_ids": spam})[0] == 200
+    assert names.isdisjoint(prospects(embedded).values())
 
 
 def test_withdrawing_form_does_not_erase_member_with_same_id(embedded: System) -> None:

@@ -1,5 +1,6 @@
 """What one phone call leads to is saved in one transaction, and can be sent again."""
 
+from dataclasses import dataclass, replace
 from typing import Any
 from uuid import uuid4
 
@@ -9,6 +10,14 @@ from infra.localisation import clock
 from tests.membership.client import Client, token_of
 
 TODAY = str(clock.today())
+
+
+@dataclass(frozen=True, kw_only=True)
+class Stored:
+    called_on: str | None
+    tasks: list[str]
+    mentors: int
+    interests: list[str]
 
 
 class Call:
@@ -33,19 +42,19 @@ class Call:
             "mentorship_id": self.notes["mentorship"]["id"],
         }
 
-    def stored(self) -> tuple[str | None, list[str], int, list[str]]:
-        """Return the day of the call, the tasks, the number of mentors, and the interests."""
+    def stored(self) -> Stored:
         of_member = f"member_id={self.member_id}&open=true"
-        return (
-            self.api.get(f"/members/{self.member_id}/journey")["welcome_call"]["called_on"],
-            [role["title"] for role in self.api.get(f"/roles?{of_member}")["items"]],
-            len(self.api.get(f"/mentorships?{of_member}")["items"]),
-            self.api.get(f"/members/{self.member_id}")["interests"],
+        journey = self.api.get(f"/members/{self.member_id}/journey")
+        return Stored(
+            called_on=journey["welcome_call"]["called_on"],
+            tasks=[role["title"] for role in self.api.get(f"/roles?{of_member}")["items"]],
+            mentors=len(self.api.get(f"/mentorships?{of_member}")["items"]),
+            interests=self.api.get(f"/members/{self.member_id}")["interests"],
         )
 
 
-NOTHING = (None, [], 0, ["skola"])
-EVERYTHING = (TODAY, ["Koka kaffe"], 1, ["skola", "vård"])
+NOTHING = Stored(called_on=None, tasks=[], mentors=0, interests=["skola"])
+EVERYTHING = Stored(called_on=TODAY, tasks=["Koka kaffe"], mentors=1, interests=["skola", "vård"])
 
 
 @pytest.fixture
@@ -79,7 +88,7 @@ def test_correction_replaces_only_the_named_part(call: Call) -> None:
         correction = {"task": task, "replaces": {"role_id": call.ids["role_id"]}}
         assert call.api.post(call.path, correction)[0] == 200
 
-    assert call.stored() == (TODAY, ["Baka bullar"], 1, ["skola", "vård"])
+    assert call.stored() == replace(EVERYTHING, tasks=["Baka bullar"])
 
 
 @pytest.mark.parametrize("part", ["task", "mentorship"])
@@ -112,16 +121,16 @@ def test_prospect_joins_together_with_the_call(membership: Client) -> None:
     ask = refusal | {"id": str(uuid4()), "answer": "joined", "replaces": refusal["id"]}
     body = {"id": str(uuid4()), "prospect_id": prospect_id, "ask": ask, **person}
 
-    def state() -> tuple[str, int, str]:
+    def state() -> dict[str, object]:
         prospect = membership.get(f"/prospects/{prospect_id}")
-        return prospect["status"], prospect["asks"], prospect["answer"]
+        return {name: prospect[name] for name in ("status", "asks", "answer")}
 
     taken_id = membership.post_member()["id"]
     assert membership.post("/members/after-call", body | {"id": taken_id})[0] == 409
-    assert state() == ("declined", 1, "declined")
+    assert state() == {"status": "declined", "asks": 1, "answer": "declined"}
 
     answers = [membership.post("/members/after-call", body) for _ in range(2)]
 
     assert [status for status, _ in answers] == [201, 200]
     assert answers[1][1]["source"] == "activity"
-    assert state() == ("joined", 1, "joined")
+    assert state() == {"status": "joined", "asks": 1, "answer": "joined"}

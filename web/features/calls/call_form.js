@@ -109,6 +109,8 @@ async function saveProspectCall(person, callerId, values, first) {
     const body = { id: values.id, prospect_id: person.id, ask, ...readContactFields(values) };
     await post("/membership/members/after-call", { body });
     Object.assign(stored, { askId, hasJoined: true });
+    // Joining cannot be undone, and it has voided the answer that the first attempt's undo is for.
+    delete first?.undo;
     return { successMessage: t("calls.registered", { name: body.name }), rowId, stored };
   }
   await recordAsk(person, ask);

@@ -1,8 +1,8 @@
 /** The form that enters people from a paper list, one after the other. */
 
-import { post } from "../../api/client.js";
 /** @import { Unit } from "../../types.js" */
 /** @import { Values } from "../../ui/fields.js" */
+import { post } from "../../api/client.js";
 import { limits } from "../../api/limits/membership.js";
 import { addDays, instantOf, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";

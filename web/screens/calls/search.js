@@ -1,9 +1,9 @@
 /** Finds members and prospects, also those who are on no list. Each hit is logged, so it searches only when asked. */
 
-import { lookUp } from "../../api/client.js";
 /** @import { Unit } from "../../types.js" */
 /** @import { Table } from "../../ui/table.js" */
 /** @import { Person } from "../../features/calls/cells.js" */
+import { lookUp } from "../../api/client.js";
 import { limits } from "../../api/limits/membership.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { CALL_PURPOSES } from "../../features/calls/cells.js";

@@ -1,8 +1,8 @@
 /** The form that registers one member. */
 
-import { patch, post } from "../../api/client.js";
 /** @import { Values } from "../../ui/fields.js" */
 /** @import { MemberList } from "./list.js" */
+import { patch, post } from "../../api/client.js";
 import { limits } from "../../api/limits/membership.js";
 import { addDays, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";

@@ -100,7 +100,7 @@ def _departures(seeded: SeededData) -> None:
     seeded.training.write("POST", path, {"member_ids": members})
     for member_id in members:
         call = {"called_on": str(TODAY), "answer": "reached"}
-        seeded.membership.write("POST", f"/members/{member_id}/calls", call)
+        seeded.membership.write("POST", f"/members/{member_id}/call-notes", {"call": call})
         departure = {"left_on": str(TODAY), "reason": "own_request"}
         seeded.membership.write("POST", f"/members/{member_id}/leave", departure)
     seeded.membership.write("POST", f"/members/{members[0]}/erase", {})

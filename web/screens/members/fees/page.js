@@ -1,8 +1,8 @@
 /** `/fees`: who has paid, and who has not. It shows one of `LISTS` at a time, and an officer records payments in its rows. */
 
-import { get } from "../../../api/client.js";
 /** @import { Screen } from "../../../types.js" */
 /** @import { Column } from "../../../ui/table.js" */
+import { get } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { hasScope } from "../../../api/session.js";
 import { openReminder } from "../../../features/mail/fee_reminder.js";

@@ -1,8 +1,8 @@
 /** The second step: confirm the sheet, and what each column holds. */
 
-import { get, post } from "../../../api/client.js";
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Import, ShowImport } from "./imports.js" */
+import { get, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
 import { compareTexts } from "../../../texts/formats.js";

@@ -1,8 +1,8 @@
 /** The first step: choose a file, or go on with an earlier import. */
 
-import { download, getAll, getBlob, post } from "../../../api/client.js";
 /** @import { Unit } from "../../../types.js" */
 /** @import { Import } from "./imports.js" */
+import { download, getAll, getBlob, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { IS_DEMO } from "../../../api/session.js";
 import { formatInstant, formatNumber } from "../../../texts/formats.js";

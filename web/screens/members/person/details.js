@@ -12,11 +12,11 @@
  * `programme` is the party's configuration. It may have a single language, and its country may have no personal numbers.
  */
 
-import { patch } from "../../../api/client.js";
 /** @import { Content } from "../../../types.js" */
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Member } from "./membership.js" */
 /** @import { Vocabulary } from "../../../features/members/vocabulary.js" */
+import { patch } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { backgroundFacts, readBackgroundFields, renderBackgroundFields } from "../../../features/members/background.js";
 import { readContactFields, renderContactFields } from "../../../features/members/contact_fields.js";

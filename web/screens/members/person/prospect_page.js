@@ -12,8 +12,8 @@
  * bounces, and the prospect's "wishes", which are what they have asked for, such as to know more or to come to a meeting.
  */
 
-import { get, patch, post } from "../../../api/client.js";
 /** @import { Screen, Session } from "../../../types.js" */
+import { get, patch, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { COLUMNS } from "../../../features/calls/cells.js";
 import { voidAsk } from "../../../features/calls/notes.js";

@@ -171,6 +171,13 @@ def _table_names(database: Database) -> list[str]:
     return [name for name in names if "alembic" not in name and name in Base.metadata.tables]
 
 
+@cache
+def _stored_columns(name: str) -> str:
+    """List a table's columns for SQL, without the generated ones, which cannot be inserted."""
+    columns = Base.metadata.tables[name].c
+    return ", ".join(f'"{column.name}"' for column in columns if column.computed is None)
+
+
 def _read_all() -> dict[tuple[str, str], Table]:
     for service, database in _databases().items():
         if database.engine.url not in _committed:
@@ -188,7 +195,10 @@ def _read_raw(database: Database) -> dict[str, list[tuple]]:
     names = _table_names(database)
     if database.is_sqlite:
         with _cursor(database) as cursor:
-            return {name: cursor.execute(f'SELECT * FROM "{name}"').fetchall() for name in names}
+            return {
+                name: cursor.execute(f'SELECT {_stored_columns(name)} FROM "{name}"').fetchall()
+                for name in names
+            }
     tables: dict[str, list[tuple]] = {name: [] for name in names}
     selects = [f"""SELECT '{name}', whole::text FROM "{name}" AS whole""" for name in names]
     for name, row in _query(database, " UNION ALL ".join(selects)):
@@ -230,7 +240,8 @@ def _replace_in_sqlite(cursor: Any, tables: dict[str, Table]) -> None:
         cursor.execute(f'DELETE FROM "{name}"')
         if table.raw:
             places = ", ".join("?" * len(table.raw[0]))
-            cursor.executemany(f'INSERT INTO "{name}" VALUES ({places})', table.raw)
+            insert = f'INSERT INTO "{name}" ({_stored_columns(name)}) VALUES ({places})'
+            cursor.executemany(insert, table.raw)
         for _, definition in triggers:
             cursor.execute(definition)
     cursor.executescript("PRAGMA foreign_keys=ON")  # A script begins with a commit.
@@ -240,9 +251,10 @@ def _replace_in_postgresql(cursor: Any, tables: dict[str, Table]) -> None:
     cursor.execute("SET LOCAL session_replication_role = replica")
     for name, table in tables.items():
         cursor.execute(f'DELETE FROM "{name}"')
-        rows = f'SELECT * FROM unnest(%s::text[]::"{name}"[])'
+        columns = _stored_columns(name)
+        rows = f'SELECT {columns} FROM unnest(%s::text[]::"{name}"[])'
         texts = [text for (text,) in table.raw]
-        cursor.execute(f'INSERT INTO "{name}" OVERRIDING SYSTEM VALUE {rows}', [texts])
+        cursor.execute(f'INSERT INTO "{name}" ({columns}) OVERRIDING SYSTEM VALUE {rows}', [texts])
 
 
 def _empty_caches() -> None:

@@ -8,16 +8,17 @@
  * the party's list, and a member suits a task if they share one.
  */
 
-/** @import { MutationResult } from "../../ui/mutation.js" */
+/** @import { Content } from "../../types.js" */
+/** @import { Fields, Values } from "../../ui/fields.js" */
 /** @import { Name } from "../../features/roles/cells.js" */
 /** @import { NamedUnit } from "../../features/roles/holders.js" */
 /** @import { WillingMember } from "./willing.js" */
 import { get, getAll, patch, post } from "../../api/client.js";
-import { newId } from "../../api/requests.js";
+import { limits } from "../../api/limits/membership.js";
 import { getUnit } from "../../api/session.js";
 import { interestsField } from "../../features/calls/interests.js";
 import { displayName, ROLE_PURPOSES } from "../../features/roles/cells.js";
-import { diffValues, openFormDialog } from "../../ui/form.js";
+import { openFormDialog } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { confirmAndMutate } from "../../ui/mutation.js";
 import { openPicker, searchRegister } from "../../ui/pickers.js";
@@ -25,7 +26,6 @@ import { startRoleAndNotify } from "./held_roles.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Membership["OpenTaskResponse"]} Task */
-/** @typedef {{title: string, description: string | null, interests: string[]}} TaskDetails */
 /** @typedef {{id: string, name: Name, description: string | null | undefined}} MemberOption */
 
 /** The server includes people's names only if a request states its purpose, which is logged. */
@@ -36,57 +36,69 @@ const MAX_SUGGESTIONS = 50;
 /** @param {string} task_id */
 const postWithdrawal = (task_id) => post("/membership/tasks/{task_id}/withdraw", { path: { task_id }, body: {} });
 
-/**
- * @param {string} heading
- * @param {TaskDetails} initial
- * @param {(details: TaskDetails) => Promise<MutationResult | void>} save
- */
-function openTaskForm(heading, initial, save) {
+/** @type {(fields: Fields, task?: Task) => Content} */
+function renderTaskFields(fields, task) {
   // The server refuses a title or a description that contains a phone number or an e-mail address.
   const errorMessage = t("tasks.no_contact");
-  const titleOptions = { value: initial.title, maxLength: 80, hint: t("calls.task_hint"), errorMessage };
-  const descriptionOptions = {
-    value: initial.description,
-    maxLength: 1000,
-    rows: 3,
-    hint: t("tasks.description_hint"),
-    errorMessage,
-  };
-  return openFormDialog({
-    title: heading,
-    fields: (fields) => html`
-      ${fields.input("title", t("tasks.what"), titleOptions)}
-      ${fields.textarea("description", t("tasks.description"), descriptionOptions)}
-      ${interestsField(fields, initial.interests, { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") })}`,
-    save: (values) =>
-      save({
-        title: values.text("title"),
-        description: values.text("description"),
-        interests: values.all("interests"),
-      }),
-  });
+  const descriptionOptions = { value: task?.description, rows: 3, hint: t("tasks.description_hint"), errorMessage };
+  const interestsOptions = { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") };
+  return html`
+    ${fields.input("title", t("tasks.what"), { value: task?.title, hint: t("calls.task_hint"), errorMessage })}
+    ${fields.textarea("description", t("tasks.description"), descriptionOptions)}
+    ${interestsField(fields, task?.interests ?? [], interestsOptions)}`;
 }
+
+/** @param {Values} values */
+const detailsOf = (values) => ({
+  title: values.text("title"),
+  description: values.text("description"),
+  interests: values.all("interests"),
+});
+
+/**
+ * The server adds and removes only the interests in which `changes` differs from `earlierInterests`.
+ * @type {(task_id: string, changes: Membership["TaskPatch"], earlierInterests?: string[]) => Promise<unknown>}
+ */
+async function storeChanges(task_id, changes, earlierInterests) {
+  if (!Object.keys(changes).length) return;
+  const body = { ...changes, earlier_interests: earlierInterests };
+  await patch("/membership/tasks/{task_id}", { path: { task_id }, body });
+}
+
+/** @param {Values} values */
+const describeCreation = (values) => t("tasks.created", { title: values.text("title") });
 
 /** @param {NamedUnit} unit */
 export function createTask(unit) {
-  const id = newId();
-  return openTaskForm(t("tasks.new"), { title: "", description: null, interests: [] }, async (details) => {
-    await post("/membership/tasks", { body: { id, unit: unit.code, ...details } });
-    return { successMessage: t("tasks.created", { title: details.title }), undo: () => postWithdrawal(id) };
+  return openFormDialog({
+    title: t("tasks.new"),
+    limits: limits.TaskRequest,
+    fields: (fields) => renderTaskFields(fields),
+    save: async (values) => {
+      const { id } = await post("/membership/tasks", { body: { id: values.id, unit: unit.code, ...detailsOf(values) } });
+      return { successMessage: describeCreation(values), undo: () => postWithdrawal(id) };
+    },
+    change: async (values) => {
+      const { changes, replaced } = values.diff(detailsOf);
+      await storeChanges(values.id, changes, replaced.interests);
+      return { successMessage: describeCreation(values) };
+    },
   });
 }
 
 /** @param {Task} task */
-export function changeTask({ id, title, description, interests }) {
-  const oldDetails = { title, description, interests };
-  /** @param {Partial<TaskDetails>} body */
-  const patchTask = (body) => patch("/membership/tasks/{task_id}", { path: { task_id: id }, body });
-  return openTaskForm(t("tasks.change_title"), oldDetails, async (newDetails) => {
-    // Both have only the fields that differ: `changes` with their new values, and `earlier` with their old ones.
-    const { changes, earlier } = diffValues(oldDetails, newDetails);
-    if (!Object.keys(changes).length) return undefined;
-    await patchTask(changes);
-    return { successMessage: t("tasks.changed"), rowId: id, undo: () => patchTask(earlier) };
+export function changeTask(task) {
+  return openFormDialog({
+    title: t("tasks.change_title"),
+    limits: limits.TaskPatch,
+    fields: (fields) => renderTaskFields(fields, task),
+    change: async (values) => {
+      const { changes, earlier, replaced } = values.diff(detailsOf);
+      await storeChanges(task.id, changes, replaced.interests);
+      if (!Object.keys(earlier).length) return undefined;
+      const undo = () => storeChanges(task.id, earlier, earlier.interests && values.all("interests"));
+      return { successMessage: t("tasks.changed"), rowId: task.id, undo };
+    },
   });
 }
 

@@ -6,6 +6,7 @@ export const limits = {
   CourseChange: {"title": {"maxLength": 200}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "link": {"maxLength": 500}, "required": {"maxItems": 20}, "earlier_required": {"maxItems": 20}},
   CourseRequest: {"title": {"maxLength": 200}, "unit": {"maxLength": 64}, "description": {"maxLength": 20000}, "partner_names": {"maxItems": 20, "items": {"maxLength": 100}}, "required": {"maxItems": 20}, "link": {"maxLength": 500}},
   EnrolRequest: {"member_ids": {"maxItems": 1000}},
+  IntroductionRequest: {"texts": {"items": {"maxLength": 10000}}},
   OfferIds: {"offer_ids": {"maxItems": 1000}},
   OffersBatch: {"items": {"maxItems": 1000}},
   OpeningRequest: {"unit": {"maxLength": 64}, "most": {"min": 1, "max": 9007199254740991}},

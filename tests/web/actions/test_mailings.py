@@ -4,10 +4,10 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
+import requests
 
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import ok
-from tests.mail.factories import token_in
 from tests.support.secret_mail import (
     signature_code_sent_to,
     signature_link_sent_to,
@@ -34,6 +34,15 @@ def send_mailing(system, **details):
 def scheduled(page, embedded):
     sign_in(page, embedded)
     return send_mailing(embedded, send_at=rfc3339(now() + timedelta(days=2)))
+
+
+@pytest.fixture
+def unsubscribe_link(embedded):
+    add_member(embedded, "1280", "Kim Öst", email=EMAIL)
+    embedded.settle()
+    send_mailing(embedded)
+    embedded.settle()
+    return mailed_path(embedded, EMAIL, "/avregistrera#k=")
 
 
 def show_interest(system, **details):
@@ -86,11 +95,13 @@ def test_takedown(trial, page, scheduled):
 
 @pytest.mark.action("screens/mailings/missed:resend:button")
 def test_resending(trial, page, embedded):
-    sign_in(page, embedded)
+    chair = sign_in(page, embedded)
     member_id = add_member(embedded, "1280", "Kim Öst")
     url = send_mailing(embedded)
     embedded.settle()
-    ok(embedded.call("PATCH", "membership", f"/members/{member_id}", {"email": EMAIL}))
+    headers = {"Authorization": f"Bearer {chair.session()['token']}", "X-Purpose": "Rättelse"}
+    member_url = f"{embedded.url('membership')}/members/{member_id}"
+    ok(requests.patch(member_url, json={"email": EMAIL}, headers=headers, timeout=90))
     trial(url, lambda: press(page, "Skicka igen"), "Skicka igen", or_says="Ingen mer går att nå")
 
 
@@ -98,7 +109,7 @@ def test_resending(trial, page, embedded):
 def test_fee_reminder(trial, page, embedded):
     year = today().year
     sign_in(page, embedded, "treasurer", paid_until=f"{year + 1}-12-31")
-    unpaid = {"joined_on": f"{year - 2}-01-01", "paid_until": str(today() - timedelta(days=20))}
+    unpaid = {"joined_on": f"{year - 2}-01-01", "paid_until": str(today() - timedelta(days=90))}
     add_member(embedded, "1280", "Kim Öst", email=EMAIL, **unpaid)
     trial(
         "/fees",
@@ -110,14 +121,13 @@ def test_fee_reminder(trial, page, embedded):
 
 
 @pytest.mark.action(f"{UNSUBSCRIBE}:renderContent:button")
-def test_unsubscribing(trial, embedded):
-    trial(f"/avregistrera#k={token_in(embedded, uuid4())}", None, "Stäng av utskick")
+def test_unsubscribing(trial, unsubscribe_link):
+    trial(unsubscribe_link, None, "Stäng av utskick")
 
 
 @pytest.mark.action(f"{UNSUBSCRIBE}:renderContent:button2")
-def test_preference_by_link(trial, page, embedded):
-    url = f"/avregistrera#k={token_in(embedded, uuid4())}"
-    trial(url, None, page.get_by_label("Ring mig inte"))
+def test_preference_by_link(trial, page, unsubscribe_link):
+    trial(unsubscribe_link, None, page.get_by_label("Ring mig inte"))
 
 
 @pytest.mark.action(f"{LINKS}/subscription:createSubscriptionView.confirm:button")

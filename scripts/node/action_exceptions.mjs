@@ -10,6 +10,7 @@ export const MAY_WRITE_TWICE = {
 export const NO_ACTION = {
   "api/passkeys:signInWithPasskey": "A challenge can be signed only once, so a second attempt begins with a new one.",
   "demo/roles:signIn": "As the sign-in page.",
+  "demo/events/": "The page shows what a system sends, with its own token, and offers to send a request again.",
   "screens/sign_in/": "A lost response loses the session's cookie too, so the person must prove anew who she is.",
   "canvass/deliveries:": "The phone's stored queue repeats each report until it is answered.",
   "canvass/link:fetchLink": "It only reads. The phone's pages are too small to load the client that has `lookUp`.",

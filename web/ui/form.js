@@ -10,7 +10,6 @@
 /** @import { Actions } from "./submission.js" */
 import { settleAttempts } from "../api/attempts.js";
 import { ApiError, hasErrorCode, ServiceUnavailableError } from "../api/requests.js";
-import { setUnsaved } from "../api/unsaved.js";
 import { t } from "../texts/common/index.js";
 import { openDialog, topDialog } from "./dialog.js";
 import { CancelledError, describeFailedChange, ValidationError } from "./errors.js";
@@ -191,32 +190,6 @@ export class Form {
     }
     return explanation ?? describeFailedChange(error);
   }
-}
-
-const topForm = () => [...document.querySelectorAll("form.stack")].pop();
-
-/** Tells the topmost form of a change that a button has made, such as picking a person. It notices typing by itself. */
-export const markFormDirty = () => setUnsaved(topForm(), true);
-
-/** Lets the topmost form close without a question, when another of its buttons has settled the matter. */
-export const markFormPristine = () => setUnsaved(topForm(), false);
-
-/**
- * Returns the values that a form has changed, and what they were. Sending only these keeps what others have changed.
- * @template {Record<string, unknown>} T
- * @param {T} before
- * @param {T} after
- * @returns {{changes: Partial<T>, earlier: Partial<T>}}
- */
-export function diffValues(before, after) {
-  /** @type {{changes: Partial<T>, earlier: Partial<T>}} */
-  const result = { changes: {}, earlier: {} };
-  for (const name in after) {
-    if (after[name] === undefined || JSON.stringify(after[name]) === JSON.stringify(before[name])) continue;
-    result.changes[name] = after[name];
-    result.earlier[name] = before[name];
-  }
-  return result;
 }
 
 /**

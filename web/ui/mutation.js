@@ -15,8 +15,6 @@ import { button } from "./layout.js";
 import { refetchAll, refetchChanged } from "./resource.js";
 import * as toast from "./toast.js";
 
-export { navigateWithToast, showErrorToast } from "./toast.js";
-
 /**
  * What an action did, and how to take it back.
  * @typedef {object} MutationResult

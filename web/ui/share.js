@@ -5,8 +5,8 @@ import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
-import { showErrorToast } from "./mutation.js";
 import { rerender } from "./render.js";
+import { showErrorToast } from "./toast.js";
 
 const isLocal = ["localhost", "127.0.0.1"].includes(location.hostname);
 

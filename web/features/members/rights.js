@@ -9,7 +9,8 @@ import { openDialog } from "../../ui/dialog.js";
 import { describeError } from "../../ui/errors.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
-import { showErrorToast, showResult } from "../../ui/mutation.js";
+import { showResult } from "../../ui/mutation.js";
+import { showErrorToast } from "../../ui/toast.js";
 import { readableExport } from "./export.js";
 
 /** @typedef {{kind: "member" | "prospect", id: string}} Person */

@@ -4,7 +4,7 @@ import { MAX_CHOSEN, openMailingForm } from "../../features/mail/selection.js";
 /** @import { Session } from "../../types.js" */
 /** @import { LeftOut } from "../../features/mail/selection.js" */
 import { describeError } from "../../ui/errors.js";
-import { showErrorToast } from "../../ui/mutation.js";
+import { showErrorToast } from "../../ui/toast.js";
 import { fetchActivityParticipants } from "./people.js";
 import { t } from "./texts/index.js";
 

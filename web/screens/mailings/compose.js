@@ -35,10 +35,11 @@ import { CancelledError, ValidationError } from "../../ui/errors.js";
 import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, page } from "../../ui/layout.js";
-import { runMutation, showErrorToast } from "../../ui/mutation.js";
+import { runMutation } from "../../ui/mutation.js";
 import { pickUnit } from "../../ui/pickers.js";
 import { loadStyles, rerender } from "../../ui/render.js";
 import { createResource, renderResource } from "../../ui/resource.js";
+import { showErrorToast } from "../../ui/toast.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { t } from "./texts/index.js";
 

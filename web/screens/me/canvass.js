@@ -5,7 +5,8 @@ import { post } from "../../api/client.js";
 import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
 import { icon } from "../../ui/icon.js";
 import { button } from "../../ui/layout.js";
-import { runMutation, showErrorToast } from "../../ui/mutation.js";
+import { runMutation } from "../../ui/mutation.js";
+import { showErrorToast } from "../../ui/toast.js";
 import { t } from "./texts/index.js";
 
 /** @typedef {Access["OwnCanvass"]} Canvass */

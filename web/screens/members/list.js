@@ -22,10 +22,10 @@ import { asPersonalNumber, looksLikePersonalNumber } from "../../features/member
 import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
 import { compareTexts } from "../../texts/formats.js";
 import { describeError } from "../../ui/errors.js";
-import { showErrorToast } from "../../ui/mutation.js";
 import { personQuery } from "../../ui/pickers.js";
 import { rerender } from "../../ui/render.js";
 import { createResource } from "../../ui/resource.js";
+import { showErrorToast } from "../../ui/toast.js";
 import { currentUrlWith } from "../../ui/url.js";
 
 /** @typedef {Membership["ListedMember"]} Member */

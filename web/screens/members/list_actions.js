@@ -23,8 +23,9 @@ import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
 import { formatNumber, today } from "../../texts/formats.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
-import { confirmAndMutate, showErrorToast } from "../../ui/mutation.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
 import { rerender } from "../../ui/render.js";
+import { showErrorToast } from "../../ui/toast.js";
 import { t } from "./texts/index.js";
 
 const MAX_EXPORTED = 20_000;

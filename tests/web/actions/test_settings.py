@@ -52,7 +52,7 @@ def test_privacy_notice(trial, page):
         "Publicera",
         typing(texts.last, NOTICE),
         or_says="Version 3 är publicerad",
-        history={"membership.privacy_notice": "A published version is kept."},
+        history={"membership.privacy_notice but the last": "A published version is kept."},
     )
 
 

@@ -14,6 +14,7 @@ from fnmatch import fnmatchcase
 from functools import cache
 from typing import Any
 
+from infra.localisation.clock import TIME_ZONE
 from infra.security.encryption import Cipher
 from tests.support.clear_text import FERNET_PREFIX
 from tests.support.process import DATA_KEY
@@ -55,7 +56,8 @@ class Comparison:
         """Yield each row as a line, with -1 if it was lost and 1 if it was gained."""
         for table, (lost, gained) in changes.items():
             if not _is_left_out(table, left_out):
-                for sign, rows in ((-1, lost), (1, gained)):
+                has_versions = f"{table} but the last" in left_out
+                for sign, rows in ((-1, lost), (1, gained[-1:] if has_versions else gained)):
                     for row in rows:
                         if _is_row_left_out(table, row, left_out):
                             continue
@@ -82,7 +84,15 @@ class Comparison:
 
     def _plain_text(self, text: str) -> str:
         text = CODE.sub("<code>", TIME.sub(self._plain_time, text))
-        return TOKEN.sub(self._plain_token, text)
+        return TOKEN.sub(self._plain_token, CLOCK.sub(self._plain_clock, text))
+
+    def _plain_clock(self, match: re.Match[str]) -> str:
+        """Hide a time of day at which the case has been running, as in "changed at 11.01"."""
+        hour, minute = map(int, re.split("[:.]", match[0]))
+        start = self._started_at.astimezone(TIME_ZONE)
+        since_start = timedelta(hours=hour - start.hour, minutes=minute - start.minute)
+        is_now = since_start % timedelta(days=1) <= datetime.now(UTC) - start + timedelta(minutes=1)
+        return "<time>" if is_now else match[0]
 
     def _plain_time(self, match: re.Match[str]) -> str:
         time = datetime.fromisoformat(match[0])

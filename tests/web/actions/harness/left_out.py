@@ -2,7 +2,7 @@
 
 A name is "service.table" or "service.table.column", and `*` stands for any text. A key of a JSON
 value, encrypted or not, counts as a column. "service.table where column" names the rows in which
-that column is set.
+that column is set, and "service.table but the last" all new rows but the one with the highest key.
 """
 
 ALWAYS = {

@@ -21,15 +21,9 @@ from tests.web.conftest import (
 )
 from tests.web.controls import field, press, save
 from tests.web.menus import choose_list, choose_more
-from tests.web.steps.activities import call, create_activity
+from tests.web.steps.activities import call, create_activity, just_ended
 
 WEEK = timedelta(weeks=1)
-
-
-def just_ended() -> dict[str, str]:
-    """The times of an activity that ended a minute ago."""
-    starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))
-    return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
 
 
 def undo(page: Page) -> None:

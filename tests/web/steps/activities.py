@@ -5,7 +5,7 @@ from typing import Any
 
 from playwright.sync_api import Page
 
-from infra.localisation.clock import today
+from infra.localisation.clock import now, rfc3339, today
 from tests.conftest import System
 from tests.web.controls import field, press
 
@@ -14,6 +14,12 @@ def call(system: System, path: str, body: object = None, method: str = "POST") -
     response = system.call("GET" if body is None else method, "campaign", path, body)
     assert response.ok, response.text
     return response.json()
+
+
+def just_ended() -> dict[str, str]:
+    """The times of an activity that ended a minute ago."""
+    starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))
+    return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
 
 
 def create_activity(system: System, unit: str, title: str, day: str) -> str:

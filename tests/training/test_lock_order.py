@@ -16,6 +16,7 @@ from infra.domain.organisation.units import Units, load_tree
 from infra.validation.schema import EmptyRequest
 from services.training.completions.schemas import CompletionIds, CompletionRequest, SessionReport
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest
+from services.training.obligations.entrypoints import OfferIds
 from services.training.obligations.schemas import ConversationOffers, OfferRequest
 from services.training.service import TrainingService
 from tests.training.factories import (
@@ -25,6 +26,7 @@ from tests.training.factories import (
     course,
     enrol,
     join,
+    offer_training,
     plan,
     record_completion,
 )
@@ -119,3 +121,19 @@ def test_replacing_an_offer_locks_member_then_session_then_obligation(
 
     first_locks = list(dict.fromkeys(locked_tables))
     assert first_locks == ["known_member", "course_session", "obligation"]
+
+
+@pytest.mark.usefixtures("fixed_now")
+def test_withdrawing_several_offers_locks_all_members_and_obligations_first(
+    database: Database, locked_tables: list[str]
+) -> None:
+    with database.transaction() as session:
+        join(session, MEMBER, OTHER)
+        ids = [offer_training(session, NOW.date(), member_id=member) for member in (MEMBER, OTHER)]
+    service = worker_factory(TrainingService, database=database, units=Units(), caller=Mock())
+    locked_tables.clear()
+
+    service.withdraw_offers(OfferIds(offer_ids=ids))
+
+    # Each offer's withdrawal then asks for locks that the transaction holds already.
+    assert locked_tables == ["known_member", "obligation"] * 3

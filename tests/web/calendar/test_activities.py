@@ -338,6 +338,27 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     assert stored() == ["planned", 0, 0, None]
 
 
+def test_open_attendance_dialog_keeps_a_newer_report(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    li, bo = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo"))
+    embedded.settle()
+    path = create_activity(embedded, unit, "Kaffe i hamnen", str(today() - WEEK))
+    call(embedded, f"{path}/attendance", {"member_ids": [li]})
+    sign_in(page, embedded, unit=unit)
+    page.goto(path)
+    press(page, "Rätta närvaron")
+    tick(page, "Li Sund").uncheck()
+    call(embedded, f"{path}/attendance", {"member_ids": [bo], "guests": 7})
+
+    press(page, "Spara: 0 kom")
+
+    expect(page.locator(".ds-error-summary")).to_be_visible()
+    expect(tick(page, "Bo Sund")).to_be_checked()
+    expect(tick(page, "Li Sund")).not_to_be_checked()
+    save(page, "8 kom", "Spara: 8 kom")
+    assert call(embedded, f"{path}/attendance")["member_ids"] == [bo]
+
+
 def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -> None:
     template = call(embedded, "/templates", {"unit": "2184", "title": "Bokbord"})
     path = f"/templates/{template['id']}"

@@ -91,9 +91,12 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         expect(phone.get_by_text("2 är anmälda.")).to_be_visible()
         leaders.tick_who_came(phone, {"Lisa Uteblir": False}, others=3)
         phone.get_by_label("Andra som kom").fill("4")
-        with phone.expect_response(
-            lambda response: response.request.method == "POST"
-        ) as correction:
+        newer = {"member_ids": [others[1].member_id], "guests": 3}
+        ok(embedded.call("POST", "campaign", f"{path}/attendance", newer))
+        phone.get_by_role("button", name="Spara närvaron").click()
+        expect(phone.locator(".ds-error-summary")).to_be_visible()
+        expect(phone.get_by_role("checkbox", name="Lisa Uteblir")).to_be_checked()
+        with phone.expect_response("**/campaign/me/led-activities/*/sheet") as correction:
             phone.get_by_role("button", name="Spara närvaron").click()
         assert correction.value.ok
         check_accessibility(phone)
@@ -102,5 +105,5 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
 
     held = ok(embedded.call("GET", "campaign", path))
     assert held["status"] == "held"
-    assert held["members"] == 2
+    assert held["members"] == 3
     assert held["guests"] == 4

@@ -155,7 +155,7 @@ def test_paper_list(trial, page, embedded):
     def fill():
         page.get_by_text("Lägg in från en papperslista").dispatch_event("click")
         field(page, "Namn").fill("Pia Prov")
-        page.get_by_label("Telefon").fill("070-174 06 31")
+        page.get_by_role("textbox", name="Telefon").fill("070-174 06 31")
         page.get_by_label("Personen har sagt ja").check()
 
     trial("/calls", fill, "Lägg in", lambda: field(page, "Namn").fill("Per Prov"))

@@ -12,7 +12,6 @@ YEAR = today().year
 FEES = "screens/members/fees/"
 IMPORT = "screens/members/import/"
 FILE = b"Medlemsnr;Namn;Ort\n17;Dag Ek;Lund"
-REPEATED_PAYMENT = {"membership.unsent_change": "The fee system may have fetched the first day."}
 
 
 @pytest.fixture
@@ -44,7 +43,7 @@ def test_payment(trial, page, debtor):
     def edit():
         page.get_by_label("Avgiften betald till").fill(f"{YEAR + 2}-12-31")
 
-    trial("/fees", lambda: find_fee(page), "Spara", edit, history=REPEATED_PAYMENT)
+    trial("/fees", lambda: find_fee(page), "Spara", edit)
 
 
 @pytest.mark.action(f"{FEES}payments:openFeeForm:change")

@@ -74,8 +74,7 @@ def test_details(trial, page, member):
         page.get_by_text("Välj intressen").click()
         page.get_by_role("checkbox", name="Bostad").check()
 
-    history = {"membership.unsent_change": "The fee system may have fetched the first version."}
-    trial(member, fill, "Spara", edit, history=history)
+    trial(member, fill, "Spara", edit)
 
 
 @pytest.mark.action(f"{PERSON}membership:openMoveForm:save")

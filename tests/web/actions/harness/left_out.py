@@ -27,6 +27,7 @@ HISTORY = {
     "*.feed": "The edit has an event of its own. What the events lead to is compared.",
     "*.change_entry": "The edit is a change of its own.",
     "membership.audit_entry": "As the change log.",
+    "membership.unsent_change": "It keeps each earlier value, which the fee system may still have.",
     "*.revision": "The edit is a revision of its own.",
     "*.version": "As the revision.",
     "*.changed_at": "Only what has been changed has this time.",

@@ -24,7 +24,7 @@ from infra.validation.schema import from_attributes
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
-from services.membership.member_details.revisions import Revised
+from services.membership.member_details.revisions import Revised, revision_of
 from services.membership.member_details.transfers import (
     after_past_departure_condition,
     find_unit_on,
@@ -63,7 +63,7 @@ def transfer_member(
     """
     unit = request.unit
     on = request.on
-    if _is_transfer_replay(session, member, request):
+    if _is_transfer_replay(session, member, request) or _is_undo_replay(session, member, request):
         return Updated(member, has_changed=False)
     check_may_change(session, member)
     member.check_transfer(tree, unit, on)
@@ -103,6 +103,16 @@ def _is_transfer_replay(session: Session, member: Member, request: TransferReque
             "To move the member back, send their current `revision`.",
         )
     return member.unit == request.unit
+
+
+def _is_undo_replay(session: Session, member: Member, request: TransferRequest) -> bool:
+    """Return whether the member has been moved back as requested, since the caller read them.
+
+    A move back on the same day deletes the transfer, so only the outdated `revision` shows it.
+    """
+    if request.revision in (None, revision_of(member)) or member.status != "member":
+        return False
+    return member.unit == request.unit == find_unit_on(session, member, request.on)
 
 
 def _find_replaced_transfers(

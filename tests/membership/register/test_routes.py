@@ -107,6 +107,7 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
     for action, body in (
         ("correct", {"source": "union"}),
         ("transfer", {"unit": "0114", "on": "2024-08-01"}),
+        ("transfer", {"unit": member["unit"], "on": "2024-08-01"}),
         leave,
         ("leave/void", {"left_on": "2024-09-01"}),
         leave,

@@ -5,6 +5,7 @@ from functools import partial
 from uuid import uuid4
 
 import pytest
+from playwright.sync_api import expect
 
 from infra.localisation.clock import today
 from tests.membership.factories.mail import flag_address
@@ -59,7 +60,9 @@ def test_new_member(trial, page, embedded):
         press(page, "Ny medlem")
         field(page, "Namn").fill("Siv Ek")
 
-    trial("/members", fill, "Lägg till medlemmen", lambda: field(page, "Namn").fill("Siv Ås"))
+    edit = partial(field(page, "Namn").fill, "Siv Ås")
+    history = {"membership.member.renamed_on": "The edit renames the member."}
+    trial("/members", fill, "Lägg till medlemmen", edit, history=history)
 
 
 @pytest.mark.required
@@ -74,7 +77,8 @@ def test_details(trial, page, member):
         page.get_by_text("Välj intressen").click()
         page.get_by_role("checkbox", name="Bostad").check()
 
-    trial(member, fill, "Spara", edit)
+    history = {"membership.member.identified_by": "The first version had an officer's number."}
+    trial(member, fill, "Spara", edit, history=history)
 
 
 @pytest.mark.action(f"{PERSON}membership:openMoveForm:save")
@@ -113,7 +117,13 @@ def test_correction(trial, page, member):
         choose_more_option(page, "Rätta")
         field(page, "Kom in").select_option("activity")
 
-    trial(member, fill, "Spara", lambda: field(page, "Kom in").select_option("recruiter"))
+    edit = partial(field(page, "Kom in").select_option, "recruiter")
+    history = {
+        "membership.member.event_revision": "Each correction publishes the membership again.",
+        "campaign.member_unit but the last": "It has a row for each publication.",
+        "training.membership_start but the last": "It has a row for each publication.",
+    }
+    trial(member, fill, "Spara", edit, history=history)
 
 
 @pytest.mark.action(f"{PERSON}membership:confirmMember:button")
@@ -147,7 +157,12 @@ def test_members_bounce(trial, page, embedded, member):
 
 @pytest.mark.action(f"{PERSON}actions:pseudonymise:button")
 def test_pseudonymising(trial, page, member):
-    trial(member, lambda: choose_more_option(page, "Skyddade personuppgifter"), "Ta ut ur Samtal")
+    def check():
+        expect(page.locator("h1")).to_contain_text("Kodnamn")
+        expect(page.locator(".toast")).to_contain_text(page.locator("h1").inner_text())
+
+    fill = partial(choose_more_option, page, "Skyddade personuppgifter")
+    trial(member, fill, "Ta ut ur Samtal", check=check)
 
 
 @pytest.mark.action(f"{PERSON}actions:eraseAndLeavePage:button")

@@ -18,25 +18,14 @@ function struckOut(content) {
   return content.strings[0] === "<del>" ? [content.values[0]] : struckOut(content.values);
 }
 
-const lostValues = (kept, dropped) => struckOut(renderComparison([kept, dropped], { kept, dropped }, () => {}));
+const member = { unit: "1280", joined_on: "2024-05-06", personal: {} };
 
-const member = { unit: "1280", status: "member", joined_on: "2024-05-06" };
+test("comparison strikes out what the result lacks, in either record", () => {
+  const kept = { ...member, id: "kept", paid_until: "2025-12-31", personal: { birth_date: "1980" } };
+  const dropped = { ...member, id: "dropped", paid_until: "2024-12-31", personal: { birth_date: "1980-01-02" } };
+  const result = { ...kept, personal: dropped.personal };
 
-test("comparison of a rejoin strikes out the earlier paid-until day, although it is the new record's", () => {
-  const former = {
-    ...member,
-    status: "left",
-    joined_on: "2001-03-04",
-    left_on: "2024-01-02",
-    paid_until: "2025-12-31",
-  };
-  const lost = lostValues(former, { ...member, paid_until: "2024-12-31" });
-  assert.ok(lost.includes(formatDay("2024-12-31")));
-  assert.ok(!lost.includes(formatDay("2025-12-31")));
-});
+  const comparison = renderComparison([kept, dropped], { into: kept.id, rejoins: false, result }, () => {});
 
-test("comparison strikes out a year of birth that the other record has in full", () => {
-  const bornOn = (birth_date) => ({ ...member, personal: { birth_date } });
-  assert.deepEqual(lostValues(bornOn("1980"), bornOn("1980-01-02")), ["1980"]);
-  assert.deepEqual(lostValues(bornOn("1980"), bornOn("1981-01-02")), [formatDay("1981-01-02")]);
+  assert.deepEqual(struckOut(comparison), ["1980", formatDay("2024-12-31")]);
 });

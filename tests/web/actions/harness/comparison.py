@@ -24,6 +24,7 @@ TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\
 TOKEN = re.compile(r"(?<![\w<-])(?=[\w-]*(?:\d|[a-z][A-Z]))[\w-]{16,}", re.ASCII)
 CODE = re.compile(r"(?m)^\d[\d ]{5,}$")
 """A mailed code stands on a line of its own."""
+CODE_NAME = re.compile(r"Kodnamn \w+ \d{4}")
 CLOCK = re.compile(r"\b\d\d?[:.]\d\d\b")
 TIME_STEP = timedelta(minutes=5)
 MAX_LINES = 12
@@ -83,6 +84,7 @@ class Comparison:
         return self._plain_text(str(value))
 
     def _plain_text(self, text: str) -> str:
+        text = CODE_NAME.sub("<code name>", text)
         text = CODE.sub("<code>", TIME.sub(self._plain_time, text))
         return TOKEN.sub(self._plain_token, CLOCK.sub(self._plain_clock, text))
 
@@ -127,7 +129,8 @@ def _is_left_out(name: str, patterns: tuple[str, ...]) -> bool:
 
 
 def _is_row_left_out(table: str, row: Mapping[str, Any], patterns: tuple[str, ...]) -> bool:
-    return any(f"{table} where {column}" in patterns for column in row if row[column])
+    words = {column: "where" if value else "without" for column, value in row.items()}
+    return any(f"{table} {word} {column}" in patterns for column, word in words.items())
 
 
 def _describe(expected: list[tuple[str, int]], found: list[tuple[str, int]]) -> str:

@@ -2,7 +2,8 @@
 
 A name is "service.table" or "service.table.column", and `*` stands for any text. A key of a JSON
 value, encrypted or not, counts as a column. "service.table where column" names the rows in which
-that column is set, and "service.table but the last" all new rows but the one with the highest key.
+that column is set, "service.table without column" the others, and "service.table but the last"
+all new rows but the one with the highest key.
 """
 
 ALWAYS = {
@@ -28,6 +29,9 @@ HISTORY = {
     "*.change_entry": "The edit is a change of its own.",
     "membership.audit_entry": "As the change log.",
     "membership.unsent_change": "It keeps each earlier value, which the fee system may still have.",
+    "membership.sign_in_change": "As the change log.",
+    "metrics.day_counter without value": "A counter that the edit has taken back to 0 stays.",
+    "metrics.year_counter without value": "As a day's counter.",
     "*.revision": "The edit is a revision of its own.",
     "*.version": "As the revision.",
     "*.changed_at": "Only what has been changed has this time.",

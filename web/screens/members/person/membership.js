@@ -86,13 +86,13 @@ export async function openMoveForm(member, session) {
 const voidDeparture = (member, left_on, revision) =>
   post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
 
-/** @type {(member: Member, body: Membership["CorrectionRequest"]) => Promise<Membership["MemberResponse"]>} */
-const correct = (member, body) => post("/membership/members/{member_id}/correct", { path: pathOf(member), body });
-
 /** @param {Values} values */
 const readDeparture = (values) => ({ left_on: values.text("left_on"), reason: reasonIn(values) });
 
-/** @param {Member} member */
+/**
+ * The form has no `change`, because the member is mailed the first version.
+ * @param {Member} member
+ */
 export function openDepartureForm(member) {
   const shown = shownMember(member);
   const dayOptions = {
@@ -108,16 +108,12 @@ export function openDepartureForm(member) {
     fields: (fields) => html`${reasonField(fields)} ${fields.input("left_on", t("person.left_on"), dayOptions)}
       <p>${t("person.end_consequence")}</p>${renderEndingRolesBanner(currentRoles(shown.person))}`,
     save: async (values) => {
-      const stored = readDeparture(values);
+      const departure = readDeparture(values);
       await shown.send((revision) =>
-        post("/membership/members/{member_id}/leave", { path: pathOf(member), body: { ...stored, revision } }),
+        post("/membership/members/{member_id}/leave", { path: pathOf(member), body: { ...departure, revision } }),
       );
-      const undo = () => voidDeparture(member, stored.left_on, shown.revision);
-      return { successMessage: t("person.ended"), undo, stored };
-    },
-    change: async (values, first) => {
-      await shown.send((revision) => correct(member, { ...readDeparture(values), revision }));
-      Object.assign(first?.stored, readDeparture(values));
+      const undo = () => voidDeparture(member, departure.left_on, shown.revision);
+      return { successMessage: t("person.ended"), undo };
     },
   });
 }
@@ -169,9 +165,6 @@ export function openRejoinForm(member, session, leftOn) {
       );
       return { successMessage: t("person.rejoined") };
     },
-    change: async (values) => {
-      await shown.send((revision) => correct(member, { ...values.diff(toBody).changes, revision }));
-    },
   });
 }
 
@@ -192,7 +185,10 @@ export function openCorrectionForm(member) {
         ${fields.partialDate("joined_on", t("person.joined"), { value: joined_on })} ${sourceField(fields, source)}
         ${left_on && reason ? html`${dayField(fields, "left_on", t("person.left_on"), left_on)} ${reasonField(fields, reason)}` : nothing}`;
     },
-    change: (values) => saveChanges(shown, values, toBody, (body) => correct(member, body)),
+    change: (values) =>
+      saveChanges(shown, values, toBody, (body) =>
+        post("/membership/members/{member_id}/correct", { path: pathOf(member), body }),
+      ),
   });
 }
 

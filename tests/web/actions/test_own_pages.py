@@ -14,6 +14,7 @@ from tests.web.steps.members import create
 
 DETAILS = "/me/details"
 ME = "screens/me"
+SIGN_OUT = {"POST /access/sign-out": "The first write has revoked the session already."}
 
 
 @pytest.fixture
@@ -69,7 +70,7 @@ def test_code_for_a_new_address(trial, page, member):
         DETAILS,
         fill,
         "Skicka kod",
-        lambda: page.get_by_label("Ny e-postadress").fill("nyare@example.se"),
+        no_edit="A corrected address gets a code of its own, and the first mail has gone.",
     )
 
 
@@ -84,6 +85,8 @@ def test_new_address(trial, page, embedded, role):
         lambda: field(page, "Kod").fill(code),
         "Byt e-postadress",
         no_edit="Only one code is right.",
+        or_says="adressen kan redan vara bytt",
+        never_lost=SIGN_OUT,
     )
 
 
@@ -110,14 +113,19 @@ def test_union_contact(trial, member):
 
 @pytest.mark.action(f"{ME}/membership:leaveParty:button")
 def test_leaving(trial, page, member):
-    trial(DETAILS, lambda: press(page, "Gå ur partiet"), "Gå ur partiet")
+    trial(DETAILS, lambda: press(page, "Gå ur partiet"), "Gå ur partiet", never_lost=SIGN_OUT)
 
 
 @pytest.mark.action(f"{ME}/sign_ins:createPasskeysCard:button")
 def test_new_passkey(trial, page, embedded):
     sign_in(page, embedded)
     authenticator = add_authenticator(page)
-    trial(DETAILS, lambda: authenticator("clearCredentials"), "Lägg till en nyckel")
+    trial(
+        DETAILS,
+        lambda: authenticator("clearCredentials"),
+        "Lägg till en nyckel",
+        or_says="har redan en av dina nycklar",
+    )
 
 
 @pytest.mark.action(f"{ME}/sign_ins:removePasskey:button")
@@ -171,7 +179,7 @@ def test_taken_back_report(trial, page, member):
 
 @pytest.mark.action(f"{ME}/canvass:join:button")
 def test_joined_canvass(trial, embedded, member):
-    link = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=2))}
+    link = {"unit": "1280", "devices": 5, "until": rfc3339(now() + timedelta(hours=2))}
     create(embedded, "access", "/canvass-links", link)
     trial("/me/help", None, "Var med")
 

@@ -102,7 +102,9 @@ export function openCodeDialog(session, me, { sentTo, codeFromLink }) {
       return html`${introduction}
       ${warning}${fields.input("code", t("me.code"), codeOptions)}`;
     },
-    formatError: formatAddressError,
+    // If the response was lost, the change has ended the session, and the repetition is refused.
+    formatError: (error) =>
+      warnsOfSignOut && error.code === "unauthorized" ? t("me.signed_out_by_change") : formatAddressError(error),
     async save(values) {
       const digits = values.text("code").replace(/\D/g, "");
       const saved = await post("/membership/me/address/confirm", { body: { code: digits } });

@@ -56,6 +56,8 @@ class Case:
     """A part of another true message, with which the page may end after a lost response."""
     history: Mapping[str, str] = field(default_factory=dict)
     """What else records the first version before an edit, as in `left_out.HISTORY`."""
+    never_lost: Mapping[str, str] = field(default_factory=dict)
+    """The routes whose failure the action ignores, and why it may."""
 
 
 @dataclass(frozen=True)
@@ -146,7 +148,8 @@ class Trial:
         The first attempt is a double tap. If that sends only one write, it equals a single tap, and
         so needs no run of its own.
         """
-        fates = {write["route"]: [LOST_REQUEST, LOST_RESPONSE] for write in done.view.writes}
+        to_lose = {write["route"] for write in done.view.writes} - set(self._case.never_lost)
+        fates = {route: [LOST_REQUEST, LOST_RESPONSE] for route in to_lose}
         self._user.plan(routes, fates)
         is_switch = control is self._case.press and self._is_switch
         view = self._user.press(control) if is_switch else self._user.double_tap(control)

@@ -244,6 +244,8 @@ export default {
   "me.session_ended": "The other browser is signed out.",
   "me.sessions": "Where you are signed in",
   "me.sign_in_again": "After the change, you sign in again with the new address.",
+  "me.signed_out_by_change":
+    "You are signed out, and the address may have been changed already. Sign in with the new address, or else with the old one.",
   "me.step.begin": "Start",
   "me.step.introduction": "Get to know {party.the}",
   "me.step.introduction_about": "It takes a few minutes",

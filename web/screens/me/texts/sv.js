@@ -242,6 +242,8 @@ export default {
   "me.session_ended": "Den andra webbläsaren är utloggad.",
   "me.sessions": "Här är du inloggad",
   "me.sign_in_again": "Efter bytet loggar du in igen, med den nya adressen.",
+  "me.signed_out_by_change":
+    "Du är utloggad, och adressen kan redan vara bytt. Logga in med den nya adressen, eller annars med den gamla.",
   "me.step.begin": "Börja",
   "me.step.introduction": "Lär känna {party.the}",
   "me.step.introduction_about": "Det tar några minuter",

@@ -110,7 +110,7 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
 
     Raises Invalid for a new date of birth that is below the minimum age.
     """
-    provided = provided_fields(changes)
+    provided = dict(provided_fields(changes))
     for name in WORD_LISTS:
         if name in provided:
             earlier = provided.pop(f"earlier_{name}", None)

@@ -23,7 +23,7 @@ from infra.localisation import clock
 from infra.security.encryption import Cipher
 from tests.infra.database.format_1 import create_format_1, create_format_2
 from tests.infra.database.schemas import differences
-from tests.infra.database.test_migrate import database_url
+from tests.infra.database.urls import database_url
 
 pytestmark = pytest.mark.slow
 

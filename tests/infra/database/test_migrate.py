@@ -12,22 +12,13 @@ from sqlalchemy import text
 from infra.config import SERVICES
 from infra.database import Database, migrate
 from tests.infra.database.schemas import differences
-from tests.servers import PostgresServer
+from tests.infra.database.urls import database_url
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.slow
 
 for name in SERVICES:
     import_module(f"services.{name}.service")
-
-
-def database_url(kind: str, service: str, tmp_path: Path, request: pytest.FixtureRequest) -> str:
-    if kind == "sqlite":
-        return f"sqlite:///{tmp_path}/{service}.db"
-    server: PostgresServer = request.getfixturevalue("databases")
-    made = f"migrated_{service}_{abs(hash(request.node.nodeid)) % 10**9}"
-    server.create_databases([made])
-    return server.url(made).replace("postgresql://", "postgresql+psycopg2://")
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -14,9 +14,9 @@ from infra.localisation import clock
 from infra.service.timers import Timer
 from samtal.installation.run import service_class
 from tests.conftest import System
+from tests.contract.event_actions import drive
 from tests.contract.seeded_data import SeededData
 from tests.contract.seeded_data.values import RECENT, TODAY
-from tests.contract.test_events import drive
 from tests.contract.valid_requests import ask
 from tests.membership.client import PURPOSE, Client
 from tests.samtal.backup.formats.clocks import clock_from

@@ -15,6 +15,7 @@ from typing import Any
 from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
+from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, invalid
 from infra.database import insert_all, upsert_all
 from services.campaign.areas.doors import door_row
@@ -22,6 +23,7 @@ from services.campaign.areas.models import Area, Door, Visit
 from services.campaign.areas.queries import current_assignment
 from services.campaign.areas.schemas import MAX_LISTED_DOORS, Entrance
 
+DOORS_BETWEEN_PAUSES = 5000
 AREA_ASSIGNED = (
     "Somebody has the area, so its `entrances` can only get other labels. Take it back first."
 )
@@ -84,12 +86,13 @@ def has_counted_doors(entrances: Sequence[Entrance]) -> bool:
 
 def add_doors(session: Session, new_areas: Sequence[Area]) -> None:
     """Store a row for each door of the areas, which this transaction has created."""
-    doors = [
+    doors = (
         door_row(area.id, reference, number)
         for area in new_areas
         for number, reference in enumerate(door_references(entrances_of(area)), start=1)
-    ]
-    insert_all(session, Door, doors)
+    )
+    for chunk in in_chunks(doors, DOORS_BETWEEN_PAUSES):
+        insert_all(session, Door, chunk)
 
 
 def change_entrances(

@@ -8,11 +8,10 @@ from infra.localisation import clock
 from tests.access.client import Device, ok
 from tests.campaign.areas.shapes import square
 from tests.support.door_reports import tallied_doors
-from tests.web.campaign.test_district_and_address_import import COLUMNS, borders, district
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press_action
 from tests.web.menus import choose_more
-from tests.web.steps.doors import choose_file, take_area, workbook
+from tests.web.steps.doors import COLUMNS, borders, choose_file, district, take_area, workbook
 
 UNIT = "1280"
 SCREENS = "screens/campaign/"

@@ -5,7 +5,7 @@ import pytest
 from infra.localisation.clock import today
 from tests.access.client import ok, signed_in
 from tests.web.conftest import sign_in
-from tests.web.controls import click, field
+from tests.web.controls import click
 
 SCREENS = "screens/goals/"
 YEAR = today().year

@@ -1,6 +1,5 @@
 """Files of election districts and lists of addresses, also bad ones."""
 
-import json
 from pathlib import Path
 from typing import Any
 
@@ -12,22 +11,15 @@ from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
-from tests.web.steps.doors import choose_file, send_file, start_canvass, workbook
-
-COLUMNS = ["Valdistriktskod", "Valdistriktsnamn", "Antal röstberättigade", "Antal röstande"]
-COLUMNS += ["Antal giltiga valsedlar", "S"]
-
-
-def district(code: str | int, name: str, *parts: list[list[float]]) -> dict[str, Any]:
-    """A feature as in Valmyndigheten's files of 2022."""
-    geometry: dict[str, Any] = {"type": "Polygon", "coordinates": parts}
-    if len(parts) > 1:
-        geometry = {"type": "MultiPolygon", "coordinates": [[part] for part in parts]}
-    return {"type": "Feature", "geometry": geometry, "properties": {"Lkfv": code, "Vdnamn": name}}
-
-
-def borders(*features: dict[str, Any]) -> bytes:
-    return json.dumps({"features": features, "type": "FeatureCollection"}).encode()
+from tests.web.steps.doors import (
+    COLUMNS,
+    borders,
+    choose_file,
+    district,
+    send_file,
+    start_canvass,
+    workbook,
+)
 
 
 def list_areas(system: System, unit: str) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """Uploads election districts, starts a canvass and takes an area."""
 
 import io
+import json
 from typing import Any
 
 from playwright.sync_api import Page, expect
@@ -9,6 +10,9 @@ from xlsxwriter import Workbook
 from tests.access.client import Device
 from tests.conftest import System
 from tests.web.controls import click
+
+COLUMNS = ["Valdistriktskod", "Valdistriktsnamn", "Antal röstberättigade", "Antal röstande"]
+COLUMNS += ["Antal giltiga valsedlar", "S"]
 
 
 def take_area(system: System, link_token: str) -> dict[str, Any]:
@@ -51,3 +55,15 @@ def workbook(*rows: list[Any]) -> bytes:
         for number, row in enumerate(rows):
             sheet.write_row(number, 0, row)
     return file.getvalue()
+
+
+def district(code: str | int, name: str, *parts: list[list[float]]) -> dict[str, Any]:
+    """A feature as in Valmyndigheten's files of 2022."""
+    geometry: dict[str, Any] = {"type": "Polygon", "coordinates": parts}
+    if len(parts) > 1:
+        geometry = {"type": "MultiPolygon", "coordinates": [[part] for part in parts]}
+    return {"type": "Feature", "geometry": geometry, "properties": {"Lkfv": code, "Vdnamn": name}}
+
+
+def borders(*features: dict[str, Any]) -> bytes:
+    return json.dumps({"features": features, "type": "FeatureCollection"}).encode()

@@ -61,7 +61,7 @@ class Person:
     def as_claim(self) -> dict[str, Any]:
         return {
             "session_id": str(self.session_id),
-            "roles": self.roles,
+            "roles": list(self.roles),  # As in JSON, so that it equals a stored claim.
             "reach": self.reach,
             "verified_at": self.verified_at and self.verified_at.isoformat(),
         }

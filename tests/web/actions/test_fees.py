@@ -68,14 +68,9 @@ def test_reinstating_from_the_list(trial, embedded, debtor):
 
 @pytest.mark.action(f"{FEES}payments:savePayment:button")
 def test_reinstating_after_a_payment(trial, page, embedded, debtor):
-    def fill():
-        find_fee(page)
-        end_as_unpaid(embedded, debtor)
-        for _ in range(2):  # The first press is refused, since the member has changed.
-            press(page, "Spara")
-            page.locator("[role=alert], .toast").first.wait_for()
-
-    trial("/fees", fill, "Återställ")
+    end_as_unpaid(embedded, debtor)
+    reinstate = page.locator(".toast").get_by_role("button", name="Återställ")
+    trial("/fees?list=ended", lambda: click(page, "Markera betald: Sune Sen"), reinstate)
 
 
 @pytest.mark.action(f"{FEES}lapses:openEndingForm:save")

@@ -22,8 +22,8 @@ from tests.support.process import DATA_KEY
 ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)?")
 TOKEN = re.compile(r"(?<![\w<-])(?=[\w-]*(?:\d|[a-z][A-Z]))[\w-]{16,}", re.ASCII)
-CODE = re.compile(r"(?m)^\d[\d ]{5,}$|(?<=code=)\d+")
-"""A mailed code stands on a line of its own, and in a link."""
+CODE = re.compile(r"(?m)^(?:\d ?){12}$|(?<=code=)\d+")
+"""A mailed code has twelve digits. It stands on a line of its own, and in a link."""
 CODE_NAME = re.compile(r"Kodnamn \w+ \d{4}")
 CLOCK = re.compile(r"\b\d\d?[:.]\d\d\b")
 TIME_STEP = timedelta(minutes=5)

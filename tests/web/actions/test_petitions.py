@@ -123,7 +123,7 @@ def test_remove_update(trial, page, embedded, url):
     trial(url, lambda: press_action(page, "Ta bort"), "Ta bort")
 
 
-@pytest.mark.action(SCREENS + "petition:renderPetitionPicture:save")
+@pytest.mark.action(SCREENS + "petition:renderPetitionPicture:change")
 def test_upload_picture(trial, page, url):
     def fill():
         click(page, "Ladda upp en bild")

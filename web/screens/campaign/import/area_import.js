@@ -141,7 +141,8 @@ function describeAreas(groups, { name, isByDoor }, lastNumber) {
 function toListFieldError(error, groups, isFirstExisting) {
   if (!(error instanceof ApiError) || error.code === "stale_revision") return error;
   if (error.code === "doors_in_use") return new ValidationError({ list: t("refusal.doors_in_use") });
-  if (error.code === "too_large" || error.errors.areas) return new ValidationError({ list: t("addresses.too_many_doors") });
+  if (error.code === "too_large" || error.errors.areas)
+    return new ValidationError({ list: t("addresses.too_many_doors") });
   const [path = ""] = Object.keys(error.errors);
   const [, areaIndex, field, addressIndex] = /^(?:areas\.(\d+)|existing)\.(\w+)(?:\.(\d+))?/.exec(path) ?? [];
   if (field === "name") return new ValidationError({ name: t("doors.invalid_text") });

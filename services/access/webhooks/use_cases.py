@@ -205,18 +205,20 @@ def rotate_secret(
 
 def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -> None:
     """Clear the webhook's failures so that delivery resumes, from `request.after` if it is set."""
-    statement = update(FeedPosition).filter_by(webhook=webhook.name).values(NO_FAILURE)
-    if request.source is not None:
-        statement = statement.filter_by(source=request.source)
-    if request.after is not None:
-        statement = statement.values(position=request.after, start_position=request.after)
-    sources = session.scalars(statement.returning(FeedPosition.source)).all()
+    feeds = _feeds_of(session, webhook.name)
+    sources = [feed.source for feed in feeds if request.source in (None, feed.source)]
     if not sources:
         raise invalid("source", "The webhook gets no events from this service. Name another.")
     # Each feed numbers its own events. Moving all feeds to training's position 500 could skip
     # membership's events, such as an erasure. Only 0, the beginning, means the same in all feeds.
     if len(sources) > 1 and request.after not in (None, 0):
         raise invalid("source", "The webhook gets events from several services. Name one of them.")
+    statement = update(FeedPosition).filter_by(webhook=webhook.name).values(NO_FAILURE)
+    if request.after is None:
+        statement = statement.where(FeedPosition.failures > 0)  # So a repetition is not logged.
+    else:
+        statement = statement.values(position=request.after, start_position=request.after)
+    session.execute(statement.where(FeedPosition.source.in_(sources)))
 
 
 def remove(session: Session, caller: Caller, name: str) -> None:

@@ -380,15 +380,13 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         return nomination
 
     @http(
-        "POST",
-        "/nominees/<uuid:nomination_id>/discard",
+        "DELETE",
+        "/nominees/<uuid:nomination_id>",
         NOMINATIONS_SCOPE,
         needs_recent_passkey=False,
         change_log_retention=None,
     )
-    def discard_nominee(
-        self, session: Session, nomination: Nomination, body: EmptyRequest
-    ) -> NominationResponse:
+    def discard_nominee(self, session: Session, nomination: Nomination) -> NominationResponse:
         """Delete a nomination."""
         session.delete(nomination)
         return NominationResponse(id=nomination.id)

@@ -70,6 +70,18 @@ def test_chair_cannot_subscribe_a_webhook_to_operator_events(chair: Member, path
     assert chair.call("PUT", "access", path, OPERATOR_HOOK).status_code == 403
 
 
+def test_repeated_request_gets_the_same_signing_secret(chair: Member, path: str) -> None:
+    creation = {**HOOK, "secret_id": str(uuid4())}
+    created = ok(chair.call("POST", "access", path, creation))
+    assert ok(chair.call("POST", "access", path, creation)) == created
+    assert chair.call("POST", "access", path, HOOK).status_code == 409
+
+    rotation = {"overlap_seconds": 60, "id": str(uuid4())}
+    rotated = ok(chair.call("POST", "access", f"{path}/secret", rotation))
+    assert rotated != created
+    assert ok(chair.call("POST", "access", f"{path}/secret", rotation)) == rotated
+
+
 @pytest.fixture
 def operator_path(embedded: System, chair: Member, path: str) -> str:
     """The path of a webhook that the chair created, and the operator gave operator-only events."""

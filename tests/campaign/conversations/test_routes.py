@@ -242,6 +242,23 @@ def test_added_topic_is_listed_and_can_be_used(campaign: Client) -> None:
     assert shown["next"] is None
 
 
+def test_topics_are_retired_together_or_not_at_all(campaign: Client) -> None:
+    def retire(*words: str) -> int:
+        changes = [{"word": word, "retired": True} for word in words]
+        return campaign.send("PATCH", "/topics", {"topics": changes}).status_code
+
+    def retired_words() -> set[str]:
+        listed = campaign.send("GET", "/topics?limit=500").json()["items"]
+        return {topic["word"] for topic in listed if topic["retired"]}
+
+    campaign.post("/topics", {"words": ["kajer", "fyrar"]})
+
+    assert retire("kajer", "okänt") == 422
+    assert not retired_words()
+    assert retire("kajer", "fyrar") == 200
+    assert retired_words() == {"kajer", "fyrar"}
+
+
 @pytest.mark.parametrize(
     "words", [[], ["Skola"], ["070 174"], ["a@b"], [""], ["x" * 51], ["ord"] * 101, "skola", None]
 )

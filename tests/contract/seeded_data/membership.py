@@ -717,7 +717,7 @@ EXAMPLES = {
         lambda seeded: {"activity_ids": [seeded.campaign.activity_id]}, replay="harmless"
     ),
     "membership POST /me/nominees": Example(_own_nomination, conflict={"role": "Kassör"}),
-    "membership POST /nominees/{nomination_id}/discard": Example(empty, replay="differs"),
+    "membership DELETE /nominees/{nomination_id}": Example(replay="differs"),
     "membership POST /nominees/{nomination_id}/match": Example(
         lambda seeded: {"member_id": seeded.membership.member()}, replay="harmless"
     ),

@@ -240,6 +240,16 @@ def withdraw(database: Database, task_id: UUID) -> None:
         withdraw_task(session, session.get_one(LocalTask, task_id))
 
 
+def test_old_page_keeps_an_interest_that_another_has_added(database: Database) -> None:
+    task_id = add(database).value.id
+    change(database, task_id, interests=["kultur", "skola"])
+
+    change(database, task_id, interests=[], earlier_interests=["kultur"])
+
+    with database.read_only() as session:
+        assert session.get_one(LocalTask, task_id).interests == ["skola"]
+
+
 def test_renaming_task_does_not_change_existing_role_title(
     database: Database, vault: Vault
 ) -> None:

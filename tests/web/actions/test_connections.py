@@ -7,6 +7,7 @@ from tests.access.client import ok
 from tests.access.webhooks.sample_site import site
 from tests.samtal.integrations.conversations import report
 from tests.support.process import eventually
+from tests.web.actions.harness.user import User
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field
 
@@ -53,12 +54,20 @@ def use_signing_secret(page, embedded, site):
 
 @pytest.mark.action("screens/settings/connection_forms:connect:save")
 def test_new_connection(trial, page, use_credentials):
-    def fill(name="Avgifter"):
+    def fill():
         click(page, "Anslut ett system")
-        field(page, "Namn").fill(name)
+        field(page, "Namn").fill("Avgifter")
+
+    def again():
+        click(page, "Anslut ett system")
+        # Opening the form settles an unanswered attempt, whose secret is then shown.
+        if len(User(page).rest().dialogs) > 1:
+            use_credentials()
+            click(page, "Jag har sparat dem")
+        field(page, "Namn").fill("Webben")
 
     edit = page.get_by_label("Exportera nya medlemmar").uncheck
-    trial(URL, fill, "Anslut", edit, again=lambda: fill("Webben"), check=use_credentials)
+    trial(URL, fill, "Anslut", edit, again=again, check=use_credentials)
 
 
 @pytest.mark.action("screens/settings/connection_forms:editConnection:change")

@@ -77,7 +77,15 @@ def test_address_and_invitation(trial, page, embedded):
     def edit():
         address.fill("ada.forst@example.org")
 
-    trial("/roles", fill, "Skicka inbjudan", edit, no_again="The officer has an address.")
+    history = {
+        "*.token_revocation": "Replacing an address ends the sessions that it has opened.",
+        "campaign.imposed_address": "An officer has replaced the first address.",
+        "mail.delivery": "The first address is invited, and is then told of the change.",
+        "mail.message": "As the delivery.",
+        "mail.mailbox": "As the delivery.",
+    }
+    no_again = "The officer has an address."
+    trial("/roles", fill, "Skicka inbjudan", edit, no_again=no_again, history=history)
 
 
 @pytest.mark.action(END_ROLE)

@@ -1,7 +1,7 @@
 /** The people whom members have nominated. */
 
 /** @import { Context } from "../../types.js" */
-import { get, post } from "../../api/client.js";
+import { get, post, remove } from "../../api/client.js";
 import { displayName, ROLE_PURPOSES, renderPersonLink } from "../../features/roles/cells.js";
 import { formatDay } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
@@ -53,7 +53,7 @@ function askToDiscard({ id, name }) {
     confirmLabel: t("nominees.discard"),
   };
   return confirmAndMutate(question, async () => {
-    await post("/membership/nominees/{nomination_id}/discard", { path: { nomination_id: id }, body: {} });
+    await remove("/membership/nominees/{nomination_id}", { path: { nomination_id: id } });
     return { successMessage: t("nominees.discarded"), rowId: id };
   });
 }

@@ -3,7 +3,7 @@
 A name is "service.table" or "service.table.column", and `*` stands for any text. A key of a JSON
 value, encrypted or not, counts as a column. "service.table where column" names the rows in which
 that column is set, "service.table without column" the others, and "service.table but the last"
-all new rows but the one with the highest key.
+all new rows but the one that was stored last.
 """
 
 ALWAYS = {
@@ -19,7 +19,10 @@ ALWAYS = {
     "access.person_session.active_at": "Any request of the page prolongs the session.",
     "access.challenge": "The page asks for one before it knows whether it is needed.",
     "access.connection.secret_digest": "It is random. The cases use the secret that is shown.",
-    "access.webhook.secret.secret": "As a connection's secret.",
+    "access.webhook.secret": "As a connection's secret.",
+    "access.webhook_position.position": "A thread delivers the events in its own time.",
+    "access.webhook_position.delivered_at": "As the position.",
+    "access.webhook_position.leased_until": "As the position.",
     "metrics.scoreboard_version": "It counts batches of events, whose sizes vary.",
 }
 """What reading or retrying changes."""

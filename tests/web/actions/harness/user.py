@@ -14,7 +14,7 @@ LOST_REQUEST = "lost request"
 LOST_RESPONSE = "lost response"
 RETRY = "Försök igen"
 UNDO = "Ångra"
-MAX_PAGE_LOADS = 4
+MAX_PAGE_LOADS = 6
 
 Step = Callable[[], object]
 Control = str | Locator | Step

@@ -12,15 +12,16 @@ from tests.web.steps.members import create
 ASSOCIATION_NAME = "Föreningens namn"
 
 
-def try_naming(trial, page, url, opener, label, **options):
-    def fill(name="Centrum"):
+def try_naming(trial, page, url, opener, label):
+    def fill():
         opener()
-        field(page, label).fill(name)
+        field(page, label).fill("Centrum")
 
     def edit():
         field(page, label).fill("Hamnen")
 
-    trial(url, fill, "Spara", edit, again=lambda: fill("Norr"), **options)
+    history = {"*unit_version": "Each name is a version of the unit."}
+    trial(url, fill, "Spara", edit, history=history)
 
 
 @pytest.fixture

@@ -25,6 +25,8 @@ TOKEN = re.compile(r"(?<![\w<-])(?=[\w-]*(?:\d|[a-z][A-Z]))[\w-]{16,}", re.ASCII
 CODE = re.compile(r"(?m)^(?:\d ?){12}$|(?<=code=)\d+")
 """A mailed code has twelve digits. It stands on a line of its own, and in a link."""
 CODE_NAME = re.compile(r"Kodnamn \w+ \d{4}")
+UNIT_CODE = re.compile(r"(?:unit/)?([a-z0-9]+-(?:[0-9a-f]{4}){1,2})")
+"""The code that a page makes for a new unit ends with a part of the form's id."""
 CLOCK = re.compile(r"\b\d\d?[:.]\d\d\b")
 TIME_STEP = timedelta(minutes=5)
 MAX_LINES = 12
@@ -84,6 +86,9 @@ class Comparison:
         return self._plain_text(str(value))
 
     def _plain_text(self, text: str) -> str:
+        unit_code = UNIT_CODE.fullmatch(text)
+        if unit_code and unit_code[1] not in self._earlier_state:
+            return "<unit code>"
         text = CODE_NAME.sub("<code name>", text)
         text = CODE.sub("<code>", TIME.sub(self._plain_time, text))
         return TOKEN.sub(self._plain_token, CLOCK.sub(self._plain_clock, text))

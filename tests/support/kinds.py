@@ -54,6 +54,7 @@ REQUIRED_ON_RABBITMQ = (
     "tests/e2e/test_three_events.py",
     "tests/infra/events/",
     "tests/infra/transport/rabbitmq/test_deliveries.py",
+    "tests/samtal/backup/formats/test_formats.py::test_restore_on_postgresql[2]",
 )
 """The tests with RabbitMQ that every change must pass. The others are `extended`."""
 

@@ -1,15 +1,9 @@
-"""Records what a version answers about its stored data, and compares a later version with that.
-
-A later version may add fields, order rows differently and remove a route, since `scripts/release`
-guards the stable routes. Any other difference must be listed in `changed_answers.py`.
-"""
+"""Asks a version about its stored data, so that later versions can be asked the same."""
 
 import hashlib
 import json
 import re
-from collections.abc import Iterator
 from datetime import datetime, timedelta
-from fnmatch import fnmatchcase
 from itertools import islice
 from typing import Any
 from uuid import UUID, uuid4
@@ -19,7 +13,6 @@ from infra.security.caller import Person
 from tests.conftest import System
 from tests.contract.api import Api, Operation
 from tests.contract.seeded_data import SeededData
-from tests.samtal.backup.formats.changed_answers import CHANGED, RENAMED
 
 NOT_RECORDED = re.compile(
     # These describe the running processes.
@@ -105,75 +98,3 @@ def feed_digests(api: Api, heads: dict[str, int]) -> dict[str, str]:
         events = json.dumps(list(islice(api.feed(service), heads[service])), sort_keys=True)
         digests[service] = hashlib.sha256(events.encode()).hexdigest()
     return digests
-
-
-def differences(question: Question, answer: Any, number: int) -> Iterator[str]:
-    """Describe each field in which `answer` differs from the answer that format `number` gave."""
-    changed = [name for last, names in CHANGED.items() if number <= last for name in names]
-    renamed = [pair for last, pairs in RENAMED.items() if number <= last for pair in pairs.items()]
-    operation = question["operation"]
-    if isinstance(answer, dict) and "refused" in answer:
-        if not any(fnmatchcase(f"{operation} ", pattern) for pattern in changed):
-            yield f"{operation} is refused: {answer['refused']}"
-        return
-    recorded = _renamed(question["answer"], f"{operation} ", renamed)
-    fields = {
-        field
-        for field, _ in _walk(recorded, f"{operation} ")
-        if not any(fnmatchcase(field, pattern) for pattern in changed)
-    }
-    was, now = (_reduced(value, f"{operation} ", fields) for value in (recorded, answer))
-    if was == now:
-        return
-    old, new = (_values_by_field(value, f"{operation} ") for value in (was, now))
-    differing = [field for field in old if old[field] != new.get(field)]
-    for field in differing:
-        yield f"{field} was {old[field]}, and is {new.get(field, 'gone')}"
-    if not differing:
-        yield f"{operation} was {was}, and is {now}"
-
-
-def _below(field: str, name: str) -> str:
-    return field + name if field.endswith(" ") else f"{field}.{name}"
-
-
-def _walk(value: Any, field: str) -> Iterator[tuple[str, Any]]:
-    """Yield every part of an answer with its name, such as `campaign GET /areas items.name`."""
-    yield field, value
-    if isinstance(value, dict):
-        for name, part in value.items():
-            yield from _walk(part, _below(field, name))
-    elif isinstance(value, list):
-        for row in value:
-            yield from _walk(row, field)
-
-
-def _values_by_field(answer: Any, root: str) -> dict[str, list[Any]]:
-    values: dict[str, list[Any]] = {}
-    for field, value in _walk(answer, root):
-        if not (value and isinstance(value, dict | list)):
-            values.setdefault(field, []).append(value)
-    return {field: sorted(found, key=repr) for field, found in values.items()}
-
-
-def _renamed(value: Any, field: str, renamed: list[tuple[str, str]]) -> Any:
-    if isinstance(value, list):
-        return [_renamed(row, field, renamed) for row in value]
-    if not isinstance(value, dict):
-        return value
-    result = {}
-    for name, part in value.items():
-        inner = _below(field, name)
-        new_name = next((new for old, new in renamed if fnmatchcase(inner, old)), name)
-        result[new_name] = _renamed(part, inner, renamed)
-    return result
-
-
-def _reduced(value: Any, field: str, fields: set[str]) -> Any:
-    """Keep only `fields`, and sort the rows, whose order can depend on the database."""
-    if isinstance(value, list):
-        return sorted((_reduced(row, field, fields) for row in value), key=repr)
-    if not isinstance(value, dict):
-        return value
-    names = sorted(name for name in value if _below(field, name) in fields)
-    return {name: _reduced(value[name], _below(field, name), fields) for name in names}

@@ -5,7 +5,10 @@ the field's name from the failing test, such as `campaign GET /areas items.name`
 any text. The number is the newest format that gave the old answer.
 
 A new field and a removed route need no entry. A change to a stable route also needs an upgrade step
-in CHANGELOG.md.
+in CHANGELOG.md. For example:
+
+    CHANGED = {2: {"campaign GET /areas* *door_count": "doors are counted per entrance"}}
+    RENAMED = {2: {"membership GET /fees items.paid": "has_paid"}}
 """
 
 CHANGED: dict[int, dict[str, str]] = {}

@@ -37,13 +37,14 @@ def store(backup: Path, home: Path) -> None:
         samtal.samtal("verify")
     officer = seeded.officer.member_id
 
-    # A whole minute passes, so that `answers.ask` can tell stored times from those of requests.
-    stored_at = (clock.now() + timedelta(minutes=1)).replace(microsecond=0)
     samtal.env["SAMTAL_MAIL_RATE"] = "0"
     with samtal.running() as system:
         unfinished_work.queue_mail(system, ids)
         system.settle()
         unfinished_work.leave_dead_letter(system)
+
+    # A whole minute passes, so that `answers.ask` can tell stored times from those of requests.
+    stored_at = (clock.now() + timedelta(minutes=1)).replace(microsecond=0)
     with clock_from(stored_at + timedelta(seconds=2), samtal):
         samtal.samtal("backup", backup)
         with samtal.running() as system, closing(answers.api_of(system, officer)) as api:

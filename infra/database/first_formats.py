@@ -6,11 +6,23 @@ it. Any other shape must be refused before a migration writes.
 """
 
 from collections.abc import Set
+from datetime import timedelta
 from typing import NamedTuple
 
-from infra.database.needed_columns import REPAIR, Column, UnusableTables
+from sqlalchemy import Connection, text
+
+from infra.core.errors import ConfigError
+from infra.database.needed_columns import REPAIR, Column, UnusableTables, read_columns
 
 REVISION = "initial"
+
+# A running service keeps its connections. Those of a command, or of another migration, are young.
+SERVICE_CONNECTIONS = text("""
+    SELECT count(*) FROM pg_stat_activity
+    WHERE datname = current_database() AND application_name = current_setting('application_name')
+      AND pid <> pg_backend_pid() AND backend_start < now() - :min_age
+""")
+MIN_CONNECTION_AGE = timedelta(seconds=5)
 
 
 class Differences(NamedTuple):
@@ -64,6 +76,19 @@ def check_shape(service: str, present: Set[Column], format_2: Set[Column]) -> No
         raise UnusableTables(service, "lacks", missing, REPAIR)
     if outdated := (present & only_in_1) - expected:
         raise UnusableTables(service, "mixes two formats, since it has", outdated, REPAIR)
+
+
+def check_stopped(connection: Connection, service: str) -> None:
+    """Raise ConfigError if a service still uses tables of format 1, which it could not survive."""
+    only_in_1 = _parse(DIFFERENCES.get(service, Differences()).format_1)
+    if connection.dialect.name != "postgresql" or not only_in_1 & read_columns(connection):
+        return
+    if connection.scalar(SERVICE_CONNECTIONS, {"min_age": MIN_CONNECTION_AGE}):
+        raise ConfigError(
+            f"{service} is still running on format 1, and would fail on the new tables. Nothing "
+            'was migrated. Stop the services, as "From format 1" in CHANGELOG.md says, and run '
+            "the command again."
+        )
 
 
 def _parse(names: str) -> set[Column]:

@@ -11,7 +11,7 @@ from sqlalchemy.exc import OperationalError, SQLAlchemyError
 
 from infra import config
 from infra.config import SERVICES, Config
-from infra.database import Database, migrate
+from infra.database import Database, first_formats, migrate
 from infra.observability.remedies import explain_outage
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
@@ -50,6 +50,7 @@ def command(service: tuple[str, ...], wait: int) -> None:
     for name in names:
         with open_database(settings, name) as database, database.read_only() as session:
             migrate.check_first_formats(session.connection(), name)
+            first_formats.check_stopped(session.connection(), name)
     check_data(settings, PROGRAMME, names)
     for name in names:
         with open_database(settings, name) as database:

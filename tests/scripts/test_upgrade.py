@@ -357,3 +357,40 @@ def test_servers_are_never_given_files_that_they_cannot_use(clone: Clone) -> Non
     clone.publish({"docker-compose.yml": COMPOSE.replace("bookworm", "trixie")})
     assert "needs postgres:18-trixie" in clone.upgrade(ok=False)
     assert clone.commit == new
+
+
+FIRST_MIGRATION = "services/membership/migrations/versions/0001_schema.py"
+FROM_FORMAT_1 = "services/membership/migrations/versions/0002_from_format_1.py"
+
+
+@pytest.fixture
+def format_1(clone: Clone) -> Clone:
+    """An installation whose version the script takes for format 1."""
+    commit = clone.publish({FIRST_MIGRATION: "format 1"})
+    clone.upgrade()
+    script = clone.folder / "scripts/upgrade"
+    script.write_text(script.read_text().replace("FORMAT_1=40c929613", f"FORMAT_1={commit}"))
+    return clone
+
+
+def test_format_1_is_upgraded_only_by_a_version_that_migrates_it(format_1: Clone) -> None:
+    format_1.publish({FIRST_MIGRATION: "format 2"})
+    assert "has edited, renamed or removed" in format_1.upgrade(ok=False)
+    format_1.publish({FROM_FORMAT_1: "migration"})
+    output = format_1.upgrade(ok=False, FAILING="samtal migrate")
+    assert "Back to format 1" in output
+    assert "--rollback" not in output + format_1.upgrade()
+    assert format_1.commands.index("stop gateway watch") < format_1.commands.index("samtal migrate")
+
+
+def test_rollback_to_format_1_is_refused_and_names_the_backup(format_1: Clone) -> None:
+    upgraded = format_1.publish({FIRST_MIGRATION: "format 2", FROM_FORMAT_1: "migration"})
+    format_1.upgrade()
+    assert "restore your last backup" in format_1.upgrade("--rollback", ok=False)
+    for year in (1970, 1971, 9999):
+        format_1.folder.with_name(f"samtal-{year}0101T000000Z.backup").touch()
+    assert "restore samtal-19710101T000000Z.backup" in format_1.upgrade("--rollback", ok=False)
+    format_1.folder.with_name("format-1.backup").touch()
+    assert "restore format-1.backup" in format_1.upgrade("--rollback", ok=False)
+    assert format_1.commit == upgraded
+    assert "compose stop" not in format_1.commands

@@ -19,11 +19,16 @@ const NAME = "samtal";
 const TIMEOUT_MS = 10_000;
 
 async function openDatabase() {
-  return openDB(NAME, 1, {
+  const opened = await openDB(NAME, 1, {
     upgrade: (created) => created.createObjectStore("state"),
     // Another tab deletes the database.
     blocking: (_current, _next, event) => /** @type {IDBDatabase} */ (event.target).close(),
   });
+  if (opened.objectStoreNames.contains("queue")) {
+    // If this fails, as on a full phone, nothing is changed, and the next page tries again.
+    await import("./format_1.js").then(({ moveIntoLog }) => moveIntoLog(opened)).catch(() => {});
+  }
+  return opened;
 }
 
 let database = openDatabase();

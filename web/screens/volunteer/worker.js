@@ -10,6 +10,7 @@ const FILES = [
   "/web/screens/volunteer/conversations.js",
   "/web/canvass/colours.js",
   "/web/canvass/deliveries.js",
+  "/web/canvass/format_1.js",
   "/web/canvass/logo.js",
   "/web/screens/volunteer/menu.js",
   "/web/screens/volunteer/notices.js",

@@ -11,6 +11,11 @@ from tests.conftest import System
 ALL_SENT = "Allt är skickat"
 DOUBLE_TAP_MS = 450
 
+HAS_ASKED = """async () => {
+  const { readState } = await import("/web/canvass/storage.js");
+  return (await readState("log"))?.hasAsked;
+}"""
+
 
 def outlast_double_tap(page: Page) -> None:
     """The page ignores a second tap within 0.4 seconds. A moved clock would misdate the reports."""

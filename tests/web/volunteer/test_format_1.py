@@ -1,5 +1,6 @@
 """Reports that a phone has stored under format 1 reach the server, each once."""
 
+from collections.abc import Callable
 from typing import Any
 from uuid import uuid4
 
@@ -11,8 +12,9 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.web.conftest import join_canvass
-from tests.web.phone import ALL_SENT, count_conversations
-from tests.web.volunteer.test_reporting import HAS_ASKED, NewLink
+from tests.web.phone import ALL_SENT, HAS_ASKED, count_conversations
+
+NewLink = Callable[..., dict[str, Any]]
 
 UNIT = "1283"  # Helsingborg, which no other test reports from.
 

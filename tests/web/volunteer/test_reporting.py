@@ -23,7 +23,7 @@ from tests.support.browser import OPTIONS, browser_path
 from tests.support.door_reports import phone_report
 from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, join_canvass, new_page
-from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
+from tests.web.phone import ALL_SENT, HAS_ASKED, Phone, outlast_double_tap
 
 NewLink = Callable[..., dict[str, Any]]
 
@@ -31,10 +31,6 @@ NewLink = Callable[..., dict[str, Any]]
 UNIT = "1282"
 CANVASS_UNIT = "1292"
 
-HAS_ASKED = """async () => {
-  const { readState } = await import("/web/canvass/storage.js");
-  return (await readState("log"))?.hasAsked;
-}"""
 STORED_LOG = """async () => {
   const { readState } = await import("/web/canvass/storage.js");
   return JSON.stringify(await readState("log"));

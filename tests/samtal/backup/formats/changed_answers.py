@@ -11,8 +11,29 @@ in CHANGELOG.md. For example:
     RENAMED = {2: {"membership GET /fees items.paid": "has_paid"}}
 """
 
-CHANGED: dict[int, dict[str, str]] = {}
+CHANGED: dict[int, dict[str, str]] = {
+    1: {
+        "membership GET */export *own_paid_until": "a merge's snapshot has it",
+        "membership GET */export *later_transfers*": "they are among the transfers",
+        "membership GET */export transfers": "they include `later_transfers`",
+        "membership GET /fees items.revision": "it is a hash of columns that have changed",
+        "membership GET /members*[ .]revision": "the same",
+    },
+}
 """Fields that are gone or have another value, each with the reason. They are not compared."""
 
-RENAMED: dict[int, dict[str, str]] = {}
+RENAMED: dict[int, dict[str, str]] = {
+    1: {
+        "membership GET */export *address_changes": "sign_in_changes",
+        "membership GET */export *once_paid_until": "fee_lowered_from",
+        "membership GET */export member.revision": "event_revision",
+        "membership GET */export merged.revision": "event_revision",
+        "campaign GET /annual-plans/{plan_id} entries.version": "template_version",
+        "campaign GET /annual-plans/*/entries/* version": "template_version",
+        "mail GET /week* *things": "to_dos",
+        "mail GET /week year_turn": "yearly_steps",
+        "metrics GET * *on_time_count": "met_count",
+        "metrics GET * *split.on_time": "met",
+    },
+}
 """Fields that have the same value under another name, each with the last part of the new name."""

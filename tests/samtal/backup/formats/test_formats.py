@@ -4,26 +4,20 @@ Never replace a stored backup to make these tests pass. If a table has changed, 
 an answer has changed on purpose, list it in `changed_answers.py`.
 """
 
-import json
-import sqlite3
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
-from datetime import datetime, timedelta
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 import pytest
-from alembic import command
 
 from infra.config import SERVICES
-from infra.database import Database, migrate
-from samtal.backup import move
+from infra.database import Database
 from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.infra.database.schemas import differences
 from tests.samtal.backup.formats import answers, comparison, unfinished_work
-from tests.samtal.backup.formats.clocks import clock_from
 from tests.samtal.backup.formats.store import FOLDER, store
+from tests.samtal.backup.formats.stored import Stored, copy_unmigrated, opened
 from tests.samtal.backup.formats.tables import empty_lasting_tables, unpack
 from tests.samtal.backup.installation import Installation, get
 from tests.support.process import PROJECT
@@ -31,27 +25,6 @@ from tests.support.process import PROJECT
 FORMATS = sorted(int(record.stem) for record in PROJECT.glob("docs/releases/[0-9]*.txt"))
 STORED = sorted(int(backup.stem) for backup in FOLDER.glob("*.backup"))
 every_format = pytest.mark.parametrize("number", STORED)
-
-
-class Stored:
-    """A format's backup, with what was recorded beside it. See `store.py`."""
-
-    def __init__(self, number: int, folder: Path = FOLDER) -> None:
-        self.number = number
-        self.backup = folder / f"{number}.backup"
-        lines = self.backup.with_suffix(".jsonl").read_text(encoding="utf-8").splitlines()
-        self.about, *self.questions = map(json.loads, lines)
-        self.at = datetime.fromisoformat(self.about["at"])
-        self.ids = self.about["ids"]
-
-
-@contextmanager
-def opened(stored: Stored, samtal: Installation, *arguments: object) -> Iterator[System]:
-    """Run a command and the services at the time of the backup, since answers depend on it."""
-    with clock_from(stored.at + timedelta(minutes=1), samtal):
-        samtal.samtal(*arguments)
-        with samtal.running() as system:
-            yield system
 
 
 def check_answers(stored: Stored, system: System) -> None:
@@ -127,8 +100,7 @@ def test_upgrade_on_sqlite(number: int, tmp_path: Path) -> None:
             assert differences(database) == [], f"{service} needs a new migration."
 
 
-# Today's first migrations create the tables of format 2, and so cannot take format 1's rows.
-@pytest.mark.parametrize("number", [number for number in STORED if number > 1])
+@every_format
 def test_upgrade_on_postgresql(
     number: int, real_installation: Installation, tmp_path: Path
 ) -> None:
@@ -136,23 +108,8 @@ def test_upgrade_on_postgresql(
     unpack(Stored(number).backup, tmp_path / "unpacked")
     for service in SERVICES:
         url = real_installation.env["SAMTAL_DATABASE_URL"].format(service=service)
-        copy_unmigrated(tmp_path / "unpacked" / f"{service}.db", url, service)
+        copy_unmigrated(tmp_path / "unpacked" / f"{service}.db", url, service, number)
     check_upgrade(Stored(number), real_installation)
-
-
-def copy_unmigrated(file: Path, url: str, service: str) -> None:
-    with (
-        closing(sqlite3.connect(file)) as source,
-        closing(Database(url.replace("postgresql:", "postgresql+psycopg2:"), service)) as database,
-        database.engine.begin() as target,
-    ):
-        for part in migrate.PARTS:
-            version_table = migrate._version_table(part)
-            [revision] = source.execute(f"SELECT * FROM {version_table}").fetchone()
-            config = migrate._config(part, service)
-            config.attributes.update(connection=target, version_table=version_table)
-            command.upgrade(config, revision)
-        move._copy_service(source, target)
 
 
 @every_format

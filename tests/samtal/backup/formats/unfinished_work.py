@@ -96,7 +96,7 @@ def finish_merge(system: System, ids: Ids) -> None:
 def finish_import(system: System, ids: Ids) -> None:
     membership = Client.of(system.running["membership"])
     applied = Uploader(membership, system.token(unit=ids["unit"])).apply(ids["import"])
-    assert applied["status"] == "done"
+    assert applied["status"] == "applied"
     search = {"name": "Ivar Import", "unit": ids["unit"]}
     [member] = membership.with_purpose("/members/search", search).json()["items"]
     assert member["personal"]["email"] == "ivar@example.se"

@@ -12,6 +12,11 @@ TEMPLATES = "screens/calendar/templates/"
 PLANS = "screens/calendar/annual_plans/"
 DISTRICT = "skane"
 TITLE = "Bokbord"
+VERSIONS = {
+    "campaign.template_version but the last": "The edit is a version of its own.",
+    "campaign.template_version.id": "Only the first version has the template's id.",
+}
+CHANGE_COUNT = {"campaign.annual_plan_entry.change_count": "The edit is a change of its own."}
 
 
 @pytest.fixture
@@ -53,6 +58,10 @@ def name_field(page):
     return page.get_by_role("textbox", name="Namn")
 
 
+def material_field(page):
+    return page.get_by_role("textbox", name="Material")
+
+
 def open_more(page, within="main > .heading"):
     page.locator(f"{within} .more > button").click()
 
@@ -63,13 +72,12 @@ def test_new_template(trial, page, owner):
         press(page, "Ny mall")
         name_field(page).fill(TITLE)
 
-    versions = "The edit is the template's second version."
     trial(
         "/activities/templates",
         fill,
         "Spara",
-        lambda: page.get_by_label("Material").fill("Ta med böcker."),
-        history={"campaign.template_version": versions},
+        lambda: material_field(page).fill("Ta med böcker."),
+        history=VERSIONS,
     )
 
 
@@ -77,9 +85,9 @@ def test_new_template(trial, page, owner):
 def test_changed_template(trial, page, template_url):
     def fill():
         choose_more(page, "Ändra")
-        page.get_by_label("Material").fill("Te")
+        material_field(page).fill("Te")
 
-    trial(template_url, fill, "Spara", lambda: name_field(page).fill("Bokcafé"))
+    trial(template_url, fill, "Spara", lambda: name_field(page).fill("Bokcafé"), history=VERSIONS)
 
 
 @pytest.mark.action(TEMPLATES + "material:reviewTemplate:change")
@@ -148,7 +156,9 @@ def test_new_entry(trial, page, owner, draft):
         press(page, "Ny punkt")
         page.get_by_role("combobox", name="Mall").select_option(label=TITLE)
 
-    trial("/plan/edit", fill, "Spara", lambda: name_field(page).fill("Bokcafé"))
+    trial(
+        "/plan/edit", fill, "Spara", lambda: name_field(page).fill("Bokcafé"), history=CHANGE_COUNT
+    )
 
 
 @pytest.mark.action(PLANS + "entry_forms:changeEntry:change")
@@ -159,7 +169,8 @@ def test_changed_entry(trial, page, embedded, owner, draft, template_id):
         press(page, f"Ändra: {TITLE}")
         name_field(page).fill("Bokcafé")
 
-    trial("/plan/edit", fill, "Spara", page.get_by_label("Mallen har ändrats").uncheck)
+    keep_material = page.get_by_label("Mallen har ändrats").uncheck
+    trial("/plan/edit", fill, "Spara", keep_material, history=CHANGE_COUNT)
 
 
 @pytest.mark.action(PLANS + "entry_forms:setWithdrawn:button")
@@ -176,7 +187,7 @@ def test_adapted_entry(trial, page, embedded, published):
         press_action(page, "Anpassa")
         name_field(page).fill("Bokcafé")
 
-    trial("/plan", fill, "Spara", lambda: page.get_by_label("Material").fill("Te"))
+    trial("/plan", fill, "Spara", lambda: material_field(page).fill("Te"))
 
 
 @pytest.mark.action(PLANS + "adaptations:setDropped:button")

@@ -22,9 +22,10 @@ TITLE = "Ny i Malmö"
 @pytest.fixture
 def member_ids(page, embedded):
     """Two new members. The browser is signed in as their study organiser."""
+    joined_on = str(today() - timedelta(days=30))
     ids = [
-        add_member(embedded, BRANCH, f"{name} Sund", email=f"{name.lower()}@example.org")
-        for name in ("Alva", "Bo")
+        add_member(embedded, BRANCH, name, email=email, joined_on=joined_on)
+        for name, email in (("Alva Sund", "alva@example.org"), ("Bo Sund", "bo@example.org"))
     ]
     sign_in(page, embedded, "study_organiser")
     embedded.settle()
@@ -87,7 +88,10 @@ def test_new_session(trial, page, embedded):
         press_action(page, "Planera kurstillfälle")
         field(page, "Dag").fill(str(today() + timedelta(days=7)))
 
-    trial("/courses/sessions", fill, "Planera", lambda: page.get_by_label("Lokal").fill("Aulan"))
+    def edit():
+        page.get_by_label("Antal platser").fill("12")
+
+    trial("/courses/sessions", fill, "Planera", edit)
 
 
 @pytest.mark.action(COURSES + "session_form:changeSession:change")

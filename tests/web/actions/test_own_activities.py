@@ -206,4 +206,6 @@ def test_restoration_with_a_new_link(trial, page, embedded, hosted_id):
     def edit():
         link.fill("https://example.org/nyare")
 
-    trial(f"/activities/{hosted_id}", fill, "Återställ mötet", edit)
+    mails = ("mail.message", "mail.delivery", "mail.mailbox")
+    history = dict.fromkeys(mails, "The first link has been mailed by the time of the edit.")
+    trial(f"/activities/{hosted_id}", fill, "Återställ mötet", edit, history=history)

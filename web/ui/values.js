@@ -95,18 +95,23 @@ export class Values {
   diff(toBody) {
     const bodyOf = (/** @type {ValueMap} */ values) => toBody(new Values(values, { ids: this.#ids }));
     const body = toBody(this);
-    const stored = bodyOf(this.#stored);
-    const original = bodyOf(this.#original);
-    /** @type {{changes: Partial<T>, earlier: Partial<T>, replaced: Partial<T>}} */
-    const result = { changes: {}, earlier: {}, replaced: {} };
-    for (const name in body) {
-      if (body[name] === undefined) continue;
-      if (!isSame(body[name], stored[name])) {
-        result.changes[name] = body[name];
-        result.replaced[name] = stored[name];
-      }
-      if (!isSame(body[name], original[name])) result.earlier[name] = original[name];
+    /**
+     * Returns the values in `source` of the parts in which `body` and `other` differ.
+     * @type {(other: T, source?: T) => Partial<T>}
+     */
+    function differing(other, source = other) {
+      const names = Object.keys(body).filter((name) => body[name] !== undefined && !isSame(body[name], other[name]));
+      return /** @type {Partial<T>} */ (Object.fromEntries(names.map((name) => [name, source[name]])));
     }
-    return result;
+    const stored = bodyOf(this.#stored);
+    const original = this.#original;
+    return {
+      changes: differing(stored, body),
+      replaced: differing(stored),
+      // Built only on demand, because a form that creates starts with empty fields, of which no body can be made.
+      get earlier() {
+        return differing(bodyOf(original));
+      },
+    };
   }
 }

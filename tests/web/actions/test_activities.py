@@ -109,7 +109,7 @@ def test_takedown(trial, page, url):
     trial(url, lambda: choose_more(page, "Ta ner"), "Ta ner", no_edit="It has no fields.")
 
 
-@pytest.mark.action(CALENDAR + "picture:showPicture:save")
+@pytest.mark.action(CALENDAR + "picture:showPicture:change")
 def test_new_picture(trial, page, url):
     description = field(page, "Beskriv bilden")
 

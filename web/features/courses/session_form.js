@@ -93,29 +93,34 @@ function renderAttendanceFields(fields, mode, municipalities, session) {
     ${fields.checkbox("open", t("courses.open_hint"), { value: open })}`;
 }
 
-/**
- * Returns the values that both dialogs can set, as the officer has left them in the form.
- *
- * @param {Values} values
- */
-function readEditable(values) {
+/** @param {Values} values */
+function readTimes(values) {
   const firstDay = values.text("day");
-  const starts_at = instantOf(firstDay, values.text("from"));
-  const ends_at = instantOf(values.optional("ends_at") ?? firstDay, values.text("until"));
   return {
-    starts_at,
-    ends_at,
-    address: values.optional("address"),
-    municipality: values.optional("municipality"),
-    link: values.optional("link"),
-    capacity: values.number("capacity") || null,
-    open: values.isChecked("open"),
+    starts_at: instantOf(firstDay, values.text("from")),
+    ends_at: instantOf(values.optional("ends_at") ?? firstDay, values.text("until")),
   };
 }
 
 /** @param {Values} values */
+const readAttendance = (values) => ({
+  address: values.optional("address"),
+  municipality: values.optional("municipality"),
+  link: values.optional("link"),
+  capacity: values.number("capacity") || null,
+  open: values.isChecked("open"),
+});
+
+/**
+ * Returns the values that both dialogs can set.
+ *
+ * @param {Values} values
+ */
+const readEditable = (values) => ({ ...readTimes(values), ...readAttendance(values) });
+
+/** @param {Values} values */
 function checkEnd(values) {
-  const { starts_at, ends_at } = readEditable(values);
+  const { starts_at, ends_at } = readTimes(values);
   if (ends_at <= starts_at) throw new ValidationError({ until: t("courses.ends_early") });
 }
 
@@ -211,10 +216,9 @@ export function changeSession(session) {
     },
     async change(values) {
       checkEnd(values);
-      const { changes } = values.diff(readEditable);
       // A session without hours gets those that the form suggests.
-      const { starts_at, ends_at } = readEditable(values);
-      await patchSession(session.id, session.starts_at ? changes : { ...changes, starts_at, ends_at });
+      const times = session.starts_at ? values.diff(readTimes).changes : readTimes(values);
+      await patchSession(session.id, { ...times, ...values.diff(readAttendance).changes });
       return { successMessage: t("courses.changed") };
     },
   });

@@ -20,6 +20,7 @@ from typing import Any
 
 from sqlalchemy import URL, Engine, event, inspect, select
 
+from infra import config
 from infra.database import Base, Database
 from infra.events import local_bus, relay
 from tests.support import job_control
@@ -58,6 +59,8 @@ def install() -> None:
     # A consumer that polled would see one database put back and another not yet. A commit wakes it.
     local_bus.POLL_INTERVAL_SECONDS = job_control.NEVER_SECONDS
     relay.POLL_INTERVAL_SECONDS = job_control.NEVER_SECONDS
+    # Allow PostgreSQL without RabbitMQ, whose queues could not be put back to a mark.
+    config._check_mode = lambda amqp_uri, database_url: None
     job_control.HANDLERS["/stored"] = _answer
     event.listen(Engine, "commit", lambda connection: _committed.add(connection.engine.url))
 

@@ -75,7 +75,9 @@ export function createTask(unit) {
     limits: limits.TaskRequest,
     fields: (fields) => renderTaskFields(fields),
     save: async (values) => {
-      const { id } = await post("/membership/tasks", { body: { id: values.id, unit: unit.code, ...detailsOf(values) } });
+      const { id } = await post("/membership/tasks", {
+        body: { id: values.id, unit: unit.code, ...detailsOf(values) },
+      });
       return { successMessage: describeCreation(values), undo: () => postWithdrawal(id) };
     },
     change: async (values) => {

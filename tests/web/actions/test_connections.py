@@ -62,7 +62,6 @@ def test_new_connection(trial, page, use_credentials):
         click(page, "Anslut ett system")
         # Opening the form settles an unanswered attempt, whose secret is then shown.
         if len(User(page).rest().dialogs) > 1:
-            use_credentials()
             click(page, "Jag har sparat dem")
         field(page, "Namn").fill("Webben")
 

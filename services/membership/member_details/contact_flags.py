@@ -19,7 +19,7 @@ a `turned_on` row on 9 May, she wants mailings.
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -49,12 +49,6 @@ from services.membership.member_details.member import Member, check_not_erased_o
 RECORDED_CHANNELS = ("mail", "mailings", "calls")
 TURNED_OFF = "turned_off"
 TURNED_ON = "turned_on"
-
-REPETITION_WINDOW = timedelta(minutes=5)
-"""How soon an officer's second report of an opt-out is taken for a repeated request.
-
-It is short, because this service is not told when a member turns invitations or reminders on again.
-"""
 
 
 class CallChoice(Base):
@@ -155,23 +149,7 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
         channels.append("mailings" if context.current().is_connection else "mail")
     if request.calls:
         channels.append("calls")
-    opt_outs = [(record.id, channel) for record in records for channel in channels]
-    is_from_officer = context.current().person is not None
-    if is_from_officer and all(_is_repeated(session, *opt_out) for opt_out in opt_outs):
-        return
-    record_opt_outs(session, opt_outs)
-
-
-def _is_repeated(session: Session, member_id: UUID, channel: str) -> bool:
-    """Return whether the opt-out has just been recorded, and the member has not taken it back."""
-    stored = session.get(OptOut, (member_id, channel))
-    if stored is None or stored.recorded_at < clock.now() - REPETITION_WINDOW:
-        return False
-    if channel == "calls":
-        choice = session.get(CallChoice, member_id)
-        return choice is not None and choice.do_not_call
-    turned_on = session.get(OptOut, (member_id, TURNED_ON))
-    return turned_on is None or turned_on.recorded_at < stored.recorded_at
+    record_opt_outs(session, [(record.id, channel) for record in records for channel in channels])
 
 
 def mail_opt_out_times(

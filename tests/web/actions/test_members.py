@@ -146,7 +146,11 @@ def test_opt_out(trial, page, member):
         field(page, "Att bli uppringd").check()
 
     edit = page.get_by_label("Utskick, inbjudningar").check
-    trial(member, fill, "Notera nej till kontakt", edit)
+    repeated = {
+        "membership.feed": "Each report applies anew, since the member may have opted in between.",
+        "membership.change_entry": "As the feed.",
+    }
+    trial(member, fill, "Notera nej till kontakt", edit, repeated=repeated)
 
 
 @pytest.mark.action(f"{PERSON}page:memberScreen.renderUsualPage:button")

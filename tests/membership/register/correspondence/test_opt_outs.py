@@ -2,10 +2,8 @@
 
 from datetime import timedelta
 from typing import NamedTuple
-from unittest.mock import Mock
 from uuid import UUID, uuid4
 
-import pytest
 from sqlalchemy import func, select
 
 from infra.contracts.recipients import RecipientsRequest
@@ -109,25 +107,6 @@ def test_connection_opts_out_of_only_mailings_and_calls(database: Database, vaul
             request = RecipientsRequest(person_ids=[member_id], purpose="Test", choice=choice)
             [recipient] = get_recipients(session, vault, request, "mail").recipients
             assert bool(recipient.opted_out_at) == (choice == "mailings")
-
-
-@pytest.mark.parametrize(
-    ("earlier_reports", "is_recorded"),
-    [([("mail", 0)], False), ([("mail", -1)], True), ([("mail", 0), ("on", 0)], True)],
-)
-def test_officers_opt_out_is_recorded_again_unless_it_is_a_repeated_request(
-    database: Database, vault: Vault, earlier_reports: list[tuple[str, int]], is_recorded: bool
-) -> None:
-    member_id = seed_member(database, vault)
-    for what, hour in earlier_reports:
-        report(database, member_id, what, hour)
-    asked_at = clock.now()
-
-    with use_context(Context(person=Mock(Person))), database.transaction() as session:
-        opt_out(session, session.get_one(Member, member_id), OptOutRequest(mail=True))
-        recorded_at = mail_opt_out_times(session, [member_id])[member_id]
-
-    assert (recorded_at >= asked_at) is is_recorded
 
 
 def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:

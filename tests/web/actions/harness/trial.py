@@ -56,6 +56,8 @@ class Case:
     """A part of another true message, with which the page may end after a lost response."""
     history: Mapping[str, str] = field(default_factory=dict)
     """What else records the first version before an edit, as in `left_out.HISTORY`."""
+    repeated: Mapping[str, str] = field(default_factory=dict)
+    """What a repetition records again on purpose, and why, as in `left_out.ALWAYS`."""
     never_lost: Mapping[str, str] = field(default_factory=dict)
     """The routes whose failure the action ignores, and why it may."""
 
@@ -242,7 +244,8 @@ class Trial:
         return Outcome(view, self._system.ask("changes", START))
 
     def _differences(self, expected: Outcome, found: Outcome, more: Collection[str] = ()) -> str:
-        return self._comparison.differences(expected.changes, found.changes, [*ALWAYS, *more])
+        left_out = [*ALWAYS, *self._case.repeated, *more]
+        return self._comparison.differences(expected.changes, found.changes, left_out)
 
     def _says_the_same(self, first: View, second: View) -> bool:
         return self._comparison.plain_words(first.words) == self._comparison.plain_words(

@@ -75,9 +75,8 @@ export function createTask(unit) {
     limits: limits.TaskRequest,
     fields: (fields) => renderTaskFields(fields),
     save: async (values) => {
-      const { id } = await post("/membership/tasks", {
-        body: { id: values.id, unit: unit.code, ...detailsOf(values) },
-      });
+      const { id } = values;
+      await post("/membership/tasks", { body: { id, unit: unit.code, ...detailsOf(values) } });
       return { successMessage: describeCreation(values), undo: () => postWithdrawal(id) };
     },
     change: async (values) => {

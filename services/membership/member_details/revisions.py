@@ -1,8 +1,9 @@
 """Keeps a change from overwriting what somebody else has changed since the caller read the member.
 
-A response has the member's `revision`, and the caller may send it back with a change. A request
-with an old revision is refused only if it would change something. So a request whose response was
-lost can be repeated, although its first attempt has replaced the revision.
+A response has the member's `revision`, and the caller may send it back with a change. A system's
+request with an old revision is always refused, as the stable operations promise. A person's is
+refused only if it would change something. So a page can repeat a request whose response was lost,
+although its first attempt has replaced the revision.
 """
 
 from collections.abc import Callable, Iterator
@@ -14,6 +15,7 @@ from typing import Annotated
 import orjson
 
 from infra.core.errors import Conflict, Problem
+from infra.security import context
 from infra.validation.fields import Text
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_fields import COLUMNS
@@ -22,7 +24,7 @@ from services.membership.member_details.member_fields import COLUMNS
 @dataclass(frozen=True, kw_only=True)
 class Revised:
     revision: Annotated[str | None, Text(max_length=16)] = None
-    """The record's `revision` when you read it. If it has changed since, a change gets a 409."""
+    """The record's `revision` when you read it. If it has changed since, the response is 409."""
 
 
 COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
@@ -57,6 +59,8 @@ def guard_revision_of(read_revision: Callable[[], str], revision: str | None) ->
     if revision in (None, before):
         yield
         return
+    if context.current().person is None:
+        raise _stale_revision_error()
     try:
         yield
     except Problem as problem:

@@ -103,6 +103,9 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
     leave = ("leave", {"left_on": "2024-09-01", "reason": "unpaid"})
     stale = member["revision"]
     current = patch(membership, member, {"city": "Lund"}).json()
+    chair = membership.post_member()
+    membership.appoint(chair, "SE", "chair")
+    officer = membership.sign_in(chair, "SE", "chair")
 
     for action, body in (
         ("correct", {"source": "union"}),
@@ -119,7 +122,9 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
         stale = current["revision"]
         status, current = membership.post(f"{path}/{action}", {**body, "revision": stale})
         assert status == 200, action
-        assert membership.post(f"{path}/{action}", {**body, "revision": stale})[1] == current
+        repeated = {**body, "revision": stale}
+        assert membership.post(f"{path}/{action}", repeated, officer)[1] == current
+        assert membership.post(f"{path}/{action}", repeated)[1]["type"] == "stale_revision"
 
 
 def test_birth_date_cannot_be_found_by_trying_joining_days(membership: Client) -> None:

@@ -285,6 +285,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         record_id = derive_record_id(vault, member_id, body)
         made_earlier = session.get(Member, record_id)
         if made_earlier and made_earlier.personal:
+            # A repeated request links the person to the code name, so it is guarded as the first.
+            self.caller.require_access(tree, made_earlier.unit)
+            self.caller.require_recent_auth()
             return describe_code_name(vault, made_earlier)
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_recent_auth()

@@ -3,12 +3,13 @@
 from datetime import timedelta
 from typing import Any
 from unittest.mock import ANY
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 import requests
 
 from infra.localisation import clock
+from infra.security.caller import Person
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
 from tests.support.process import eventually
@@ -415,3 +416,22 @@ def test_repeated_pseudonymising_shows_the_same_code_name(membership: Client) ->
     assert again == first
     assert first[1]["id"] != body["id"]
     assert membership.post(path, {"id": str(uuid4())})[0] == 409
+
+
+def test_code_name_is_shown_again_only_after_a_recent_passkey(membership: Client) -> None:
+    registrar = membership.post_member()
+    membership.appoint(registrar, "1280", "registrar")
+    path = f"/members/{membership.post_member()['id']}/pseudonymise"
+    body = {"id": str(uuid4())}
+
+    def pseudonymise(minutes_since_passkey: int) -> Row:
+        verified_at = clock.now() - timedelta(minutes=minutes_since_passkey)
+        person = Person(UUID(registrar["id"]), uuid4(), ("registrar",), "1280", verified_at)
+        scopes = "membership:write membership:erase"
+        token = membership.token(scopes, "1280", subject=registrar["id"], person=person)
+        return membership.post(path, body, token)[1]
+
+    first = pseudonymise(0)
+
+    assert pseudonymise(6).get("type") == "confirmation_needed"
+    assert pseudonymise(0)["code_name"] == first["code_name"]

@@ -1,7 +1,9 @@
 """Applies a user's edit of a list of choices, without undoing what others have changed since."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Sequence, Sized
 from typing import TypeVar
+
+from infra.core.errors import invalid
 
 Item = TypeVar("Item")
 
@@ -20,3 +22,10 @@ def merge_list_edit(
     kept = [item for item in stored if item in edited or item not in earlier]
     added = [item for item in edited if item not in earlier and item not in stored]
     return kept + added
+
+
+def check_merged_length(field: str, merged: Sized, *, stored: Sized, max_length: int) -> None:
+    """Raise Invalid if two users' additions together are too many. A removal is never refused."""
+    if len(merged) > max(max_length, len(stored)):
+        message = f"With what others have added, these are over {max_length}. Remove some."
+        raise invalid(field, message)

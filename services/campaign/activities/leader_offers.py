@@ -16,7 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.contracts.leaders import Offer
 from infra.core.errors import Forbidden, recheck_after_pending_events
 from infra.database import Base, upsert_all
-from infra.domain.list_edits import merge_list_edit
+from infra.domain.list_edits import check_merged_length, merge_list_edit
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
 from services.campaign.activities.boards import holds_public_office
@@ -80,6 +80,7 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
             Forbidden("You hold no public office here. Ask your chair to register it.")
         )
     topics = merge_list_edit(stored.topics, request.earlier_topics, request.topics)
+    check_merged_length("topics", topics, stored=stored.topics, max_length=MAX_TOPICS)
     check_topics(session, topics, stored.topics)
     upsert_all(
         session,

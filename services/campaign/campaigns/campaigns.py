@@ -18,7 +18,7 @@ from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import equality_filters, related_unit_condition
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.domain.list_edits import merge_list_edit
+from infra.domain.list_edits import check_merged_length, merge_list_edit
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import UNSET, provided_fields
@@ -158,9 +158,7 @@ def _new_values(campaign: Campaign, request: CampaignChange) -> dict[str, Any]:
         if name not in values or earlier.get(name, stored) == stored:
             continue
         values[name] = merge_list_edit(stored, earlier[name], values[name])
-        if len(values[name]) > max_length:
-            message = f"With what others have added, these are over {max_length}. Remove some."
-            raise invalid(name, message)
+        check_merged_length(name, values[name], stored=stored, max_length=max_length)
     return values
 
 

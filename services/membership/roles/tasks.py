@@ -22,13 +22,13 @@ from infra.database import Created
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import subtree_condition
-from infra.domain.list_edits import merge_list_edit
+from infra.domain.list_edits import check_merged_length, merge_list_edit
 from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from infra.validation.text_fields import Label
-from services.membership.member_details.formats import Note, VocabularyWords
+from services.membership.member_details.formats import MAX_WORDS, Note, VocabularyWords
 from services.membership.member_details.vocabulary import (
     InterestQuery,
     VocabularyText,
@@ -136,7 +136,9 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
     changes = dict(provided_fields(request))
     earlier_interests = changes.pop("earlier_interests", None)
     if "interests" in changes:
-        changes["interests"] = merge_list_edit(task.interests, earlier_interests, request.interests)
+        interests = merge_list_edit(task.interests, earlier_interests, request.interests)
+        check_merged_length("interests", interests, stored=task.interests, max_length=MAX_WORDS)
+        changes["interests"] = interests
     if any(getattr(task, name) != value for name, value in changes.items()):
         _check_is_open(session, task)
         check_words(session, request, task)

@@ -12,7 +12,8 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.database import AdvisoryLock, advisory_lock, insert_ignore
-from infra.domain.list_edits import merge_list_edit
+from infra.domain.list_edits import check_merged_length, merge_list_edit
+from services.training.courses.course_schemas import MAX_REQUIRED
 from services.training.courses.models import Course, Requirement
 
 MAX_REQUIRED_IN_TOTAL = 500
@@ -36,6 +37,7 @@ def require_courses(
     advisory_lock(session, AdvisoryLock.COURSE_PREREQUISITES)
     stored = required_courses(session, [course.id])[course.id]
     required = merge_list_edit(stored, earlier, required)
+    check_merged_length("required", required, stored=stored, max_length=MAX_REQUIRED)
     if set(stored) == set(required):
         return
     check_prerequisites(session, course.id, required)

@@ -9,6 +9,7 @@ from icalendar import Calendar
 
 from infra.database import Database
 from infra.localisation import clock
+from services.training.courses.course_schemas import MAX_REQUIRED
 from tests.training.client import Client
 from tests.training.factories import LONG_AGO, deliver, joined, left, people
 
@@ -91,6 +92,16 @@ def test_edit_of_prerequisites_keeps_newer_ones(client: Client) -> None:
     _, changed = client.call("PATCH", path, {"required": [added], "earlier_required": [seen]})
 
     assert set(changed["required"]) == {newer, added}
+
+
+def test_old_page_cannot_overfill_the_prerequisites(client: Client) -> None:
+    *stored, extra = (post_course(client) for _ in range(MAX_REQUIRED + 1))
+    path = f"/courses/{post_course(client, *stored)}"
+
+    status, problem = client.call("PATCH", path, {"required": [extra], "earlier_required": []})
+
+    assert status == 422
+    assert list(problem["errors"]) == ["required"]
 
 
 @pytest.mark.parametrize(

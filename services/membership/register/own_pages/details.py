@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.languages import LANGUAGES
 from infra.database.attempts import count_own_action
-from infra.domain.list_edits import merge_list_edit
+from infra.domain.list_edits import check_merged_length, merge_list_edit
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
@@ -21,6 +21,7 @@ from services.membership.member_details.birth_dates import check_minimum_age
 from services.membership.member_details.bounces import is_flagged
 from services.membership.member_details.fee_status import asked_to_pay_condition, fee_owed_condition
 from services.membership.member_details.formats import (
+    MAX_WORDS,
     Country,
     Gender,
     Phone,
@@ -114,7 +115,9 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
     for name in WORD_LISTS:
         if name in provided:
             earlier = provided.pop(f"earlier_{name}", None)
-            provided[name] = merge_list_edit(getattr(member, name), earlier, provided[name])
+            stored = getattr(member, name)
+            provided[name] = merge_list_edit(stored, earlier, provided[name])
+            check_merged_length(name, provided[name], stored=stored, max_length=MAX_WORDS)
     patch = MemberPatch(**provided)
     born = changes.birth_date
     if born and str(born) != vault.decrypt(member.personal).get("birth_date"):

@@ -167,7 +167,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         """
         request = DepartureRequest(left_on=clock.today(), reason="own_request")
         member = session.get(Member, self.caller.require_person().member_id, with_for_update=True)
-        if member is not None and member.left_on == request.left_on:
+        if member and member.left_on == request.left_on and member.reason == request.reason:
             return details.LeftResponse(left_on=request.left_on)  # The request is repeated.
         member = get_own_member(session, lock=True)
         if member.previous_left_on == request.left_on:

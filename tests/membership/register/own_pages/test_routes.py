@@ -5,6 +5,8 @@ from typing import Any
 from uuid import uuid4
 
 from infra.localisation import clock
+from infra.programme.current import PROGRAMME
+from services.membership.member_details.formats import MAX_WORDS
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 
@@ -59,6 +61,16 @@ def test_old_page_keeps_an_interest_that_was_added_since(membership: Client) -> 
 
     assert me["interests"] == ["skola"]
     assert own.call("PATCH", "", {"earlier_interests": []})[0] == 422
+
+
+def test_old_page_cannot_overfill_the_interests(membership: Client) -> None:
+    *stored, extra = list(PROGRAMME.topics)[: MAX_WORDS + 1]
+    own = Own(membership, interests=stored)
+
+    status, problem = own.call("PATCH", "", {"interests": [extra], "earlier_interests": []})
+
+    assert status == 422
+    assert list(problem["errors"]) == ["interests"]
 
 
 def test_own_change_reveals_no_namesake_in_another_unit(membership: Client) -> None:
@@ -152,6 +164,14 @@ def test_second_leave_on_one_day_is_not_silently_ignored(membership: Client) -> 
     body = {"unit": BRANCH, "joined_on": str(clock.today()), "source": "digital"}
     assert membership.post(f"/members/{own.member['id']}/rejoin", body)[0] in (200, 201)
     assert own.call("POST", "/leave", {})[0] == 409
+
+
+def test_departure_for_another_reason_is_not_taken_for_the_members_own(membership: Client) -> None:
+    own = Own(membership)
+    departure = {"left_on": str(clock.today()), "reason": "unpaid"}
+    assert membership.post(f"/members/{own.member['id']}/leave", departure)[0] == 200
+
+    assert own.call("POST", "/leave", {})[1].get("type") == "membership_ended"
 
 
 def test_role_holder_cannot_leave_with_a_code(membership: Client) -> None:

@@ -12,7 +12,7 @@ Some changes need more detailed entries, such as one for each membership that an
 service adds those with `record_effects`.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
@@ -173,16 +173,22 @@ def record_effects(session: Session, effects: Iterable[tuple[str | None, str | N
     insert_all(session, ChangeEntry, entries)
 
 
-def record_routine_change(session: Session, record: str, unit: str) -> None:
-    """Give one of the several records that an action changes its own entry, in its own unit's log.
+def record_each_change(session: Session, units_by_record: Mapping[Any, str | None]) -> None:
+    """Give each of the several records that an action has changed an entry in its own unit's log.
 
-    These entries replace the action's entry, which would name no record.
+    These entries replace the action's entry, which would name no record. If a record's unit is
+    None, its entry gets the action's unit.
     """
     action = _ACTION.get()
-    if action is not None:
-        action.needs_entry = False
-        about = {"record": record, "unit": unit, "id": new_id()}
-        insert_all(session, ChangeEntry, [action.as_entry() | about])
+    if action is None or not units_by_record:
+        return
+    action.needs_entry = False
+    entry = action.as_entry()
+    entries = [
+        entry | {"id": new_id(), "record": str(record), "unit": unit or entry["unit"]}
+        for record, unit in units_by_record.items()
+    ]
+    insert_all(session, ChangeEntry, entries)
 
 
 @event.listens_for(WriteSession, "after_begin")

@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.database import Created
+from infra.database.change_log import record_each_change
 from infra.database.idempotent_create import create_one, digest
 from infra.domain.organisation.units import Unit
 from infra.domain.stale_values import check_not_stale
@@ -187,6 +188,7 @@ def choose_campaigns(session: Session, tree: Tree, request: CampaignAreasRequest
     areas = lock_areas(
         session, tree.subtree(request.unit), [move.area_id for move in request.moves]
     )
+    units_by_moved_id = {}
     for move in request.moves:
         area = areas.get(move.area_id)
         if area is None:
@@ -195,7 +197,10 @@ def choose_campaigns(session: Session, tree: Tree, request: CampaignAreasRequest
             "moves", stored=area.campaign_id, earlier=move.earlier_campaign_id, new=move.campaign_id
         )
         _check_new_campaign(session, tree, area, move.campaign_id)
-        area.campaign_id = move.campaign_id
+        if area.campaign_id != move.campaign_id:
+            area.campaign_id = move.campaign_id
+            units_by_moved_id[area.id] = area.unit
+    record_each_change(session, units_by_moved_id)
 
 
 def _check_new_campaign(session: Session, tree: Tree, area: Area, campaign_id: UUID | None) -> None:

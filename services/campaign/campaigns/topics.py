@@ -16,6 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Invalid
 from infra.database import Base, UtcDateTime, insert_ignore, upsert_all
+from infra.database.change_log import record_each_change
 from infra.database.paging import Page, page_of_items
 from infra.events import outbox
 from infra.localisation import clock
@@ -135,7 +136,13 @@ def set_retired(session: Session, request: TopicChanges) -> Sequence[Topic]:
     """Retire or reinstate the topics, and return them. Raises Invalid if one of them is unknown."""
     check_topics(session, [change.word for change in request.topics])
     rows = {change.word: vars(change) for change in request.topics}
+    changed_words = [
+        topic.word
+        for topic in _all_topics(session)
+        if topic.word in rows and topic.retired != rows[topic.word]["retired"]
+    ]
     upsert_all(session, Topic, list(rows.values()), overwrite=["retired"])
+    record_each_change(session, dict.fromkeys(changed_words))
     return [topic for topic in _all_topics(session) if topic.word in rows]
 
 

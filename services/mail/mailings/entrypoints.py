@@ -21,7 +21,7 @@ from infra.contracts.recipients import (
 from infra.contracts.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
 from infra.core.errors import Conflict
 from infra.database import Created
-from infra.database.change_log import record_routine_change
+from infra.database.change_log import record_each_change
 from infra.database.idempotent_create import digest
 from infra.database.paging import Page
 from infra.database.queries import get_row
@@ -34,7 +34,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import event_handler, http, internal_rpc, timer
 from infra.validation.query_strings import Paging, UnitQuery
-from infra.validation.schema import EmptyRequest, not_none
+from infra.validation.schema import EmptyRequest
 from services.mail.dependencies import MailBase
 from services.mail.mailings import (
     audiences,
@@ -218,7 +218,7 @@ class MailingEntrypoints(MailBase):
             queries.check_visible(self.caller, tree, message)
             if message.paused_at:
                 stopping.confirm_message(session, message)
-                record_routine_change(session, str(message.id), not_none(message.unit))
+                record_each_change(session, {message.id: message.unit})
         return Page(queries.describe_messages(session, messages), None)
 
     @http("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)

@@ -6,7 +6,7 @@ never reveal whether a person is known. `interest_form.py` describes what happen
 
 from sqlalchemy.orm import Session
 
-from infra.database.change_log import record_routine_change
+from infra.database.change_log import record_each_change
 from infra.service import http
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining import (
@@ -90,7 +90,7 @@ class InterestEntrypoints(EntrypointsBase):
         ]
         for prospect in prospects:
             if submissions.discard_submissions(session, prospect):
-                record_routine_change(session, str(prospect.id), prospect.unit)
+                record_each_change(session, {prospect.id: prospect.unit})
         return interest_schemas.InterestResponse()
 
     @http("GET", "/me/link", "me")

@@ -13,6 +13,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
+from infra.database.change_log import record_each_change
 from infra.database.queries import get_row
 from infra.events import outbox
 from infra.localisation import clock
@@ -55,13 +56,15 @@ def void_completions(
     """Void several completions, or none if the caller may not void them all."""
     completions = [get_row(session, Completion, completion_id) for completion_id in completion_ids]
     lock_and_follow_merges(session, {completion.member_id for completion in completions})
-    member_ids = set()
+    voided = []
     for chunk in in_chunks(completions, COMPLETIONS_PER_CHUNK):
         for completion in chunk:
             # Another request may have changed the completion while this one waited for the lock.
             session.refresh(completion)
             if _void_one(session, can_access, completion):
-                member_ids.add(completion.member_id)
+                voided.append(completion)
+    record_each_change(session, {completion.id: completion.unit for completion in voided})
+    member_ids = {completion.member_id for completion in voided}
     if member_ids:
         # Course sessions are locked before obligations, which `recompute_members` locks.
         booked = lock_sessions_of(session, member_ids)

@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from infra.core.chunks import in_chunks
 from infra.core.errors import NotFound, recheck_after_pending_events
 from infra.database import Updated
+from infra.database.change_log import record_each_change
 from infra.database.queries import get_row
 from infra.localisation import clock
 from services.training.courses.models import CourseSession
@@ -62,9 +63,11 @@ def replace_offers(
     member_ids = {offer.member_id for offer in request.offers}
     lock_and_follow_merges(session, member_ids | {offer.member_id for offer in replaced})
     for outcome in record_offers(session, can_access, request.offers):
-        outcome.result()
+        recorded = outcome.result()
+        if recorded.is_new:
+            record_each_change(session, {recorded.value.id: None})
     for offer in replaced:
-        withdraw_offer(session, can_access, offer.id)
+        _withdraw_and_log(session, can_access, offer.id)
 
 
 def withdraw_offers(
@@ -76,7 +79,12 @@ def withdraw_offers(
     lock_obligations(session, set(current_ids.values()))  # All at once, to keep the lock order.
     for chunk in in_chunks(offer_ids, OFFERS_PER_CHUNK):
         for offer_id in chunk:
-            withdraw_offer(session, can_access, offer_id)
+            _withdraw_and_log(session, can_access, offer_id)
+
+
+def _withdraw_and_log(session: Session, can_access: UnitAccessCheck, offer_id: UUID) -> None:
+    if withdraw_offer(session, can_access, offer_id).has_changed:
+        record_each_change(session, {offer_id: None})
 
 
 def withdraw_offers_of_kind(

@@ -24,8 +24,8 @@ CONFLICTS = {name: example.conflict for name, example in EXAMPLES.items() if exa
 NOT_COMPARED = {
     # These are conditions for merging, and don't change what a merge does.
     "membership POST /members/{member_id}/merge": {"revision", "into_revision", "rejoins"},
-    # This is ignored, because the example lacks the scope `events:read`.
-    "access POST /connections": {"events"},
+    # These are ignored, because the example lacks the scope `events:read`, and supplies the secret.
+    "access POST /connections": {"events", "secret_id"},
     # Another value asks for another thing, so the request succeeds.
     "campaign POST /areas/{area_id}/rounds": {"round"},
     "membership POST /members/{member_id}/transfer": {"unit"},

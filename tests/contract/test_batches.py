@@ -31,6 +31,9 @@ OTHER: dict[str, dict[str, Any]] = {
 NEEDS_ID = {"campaign /phone-reports"}
 """The routes whose items require an id, because their callers always resend."""
 
+NO_SINGLE_ITEM_ROUTE = {"training /offers"}
+"""`POST /offers` takes all the offers of one conversation, and not one item."""
+
 TESTED_ELSEWHERE = {"training /completions"}
 """Course completions are tested separately, in tests/training/completions."""
 
@@ -50,7 +53,8 @@ class Batch:
         self.api = seeded.api
         named = [op for op in self.api.operations if op.method == "POST" and name_of(op) == name]
         self.many = next(op for op in named if op.is_batch)
-        self.one = next((op for op in named if not op.is_batch), None)
+        single = next((op for op in named if not op.is_batch), None)
+        self.one = None if name in NO_SINGLE_ITEM_ROUTE else single
 
     def item_operation(self) -> Operation:
         """Return an operation whose body has the schema of one item."""

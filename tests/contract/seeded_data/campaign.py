@@ -485,6 +485,7 @@ IN_PATHS: PathValues = {
     "consultation_id": lambda seeded: seeded.campaign.consultation(),
     "conversation_id": lambda seeded: seeded.campaign.conversation(),
     "entry_id": lambda seeded: seeded.campaign.entry_id,
+    "offer_id": lambda seeded: seeded.campaign.host_offer(),
     "proposal_id": lambda seeded: seeded.campaign.own_proposal(),
     "signup_id": lambda seeded: seeded.campaign.signup(),
     "statement_id": lambda seeded: seeded.campaign.statement_id,
@@ -703,13 +704,9 @@ EXAMPLES = {
     "campaign POST /me/host-offers": Example(
         lambda seeded: seeded.campaign.host_offer_body(), conflict={"place": "Torget"}
     ),
-    "campaign DELETE /me/host-offers/{offer_id}": Example(
-        path={"offer_id": lambda seeded: seeded.campaign.host_offer()}, replay="differs"
-    ),
+    "campaign DELETE /me/host-offers/{offer_id}": Example(replay="differs"),
     "campaign POST /host-offers/{offer_id}/answer": Example(
-        lambda _: {"answer": "accepted"},
-        path={"offer_id": lambda seeded: seeded.campaign.host_offer()},
-        conflict={"answer": "declined"},
+        lambda _: {"answer": "accepted"}, conflict={"answer": "declined"}
     ),
     "campaign POST /me/led-activities/{activity_id}/cancel": Example(
         path={"activity_id": lambda seeded: seeded.campaign.hosted_activity()}, replay="harmless"

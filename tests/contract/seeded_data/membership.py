@@ -533,7 +533,6 @@ def _address_code(seeded: SeededData) -> Body:
 IN_PATHS: PathValues = {
     "application_id": lambda seeded: seeded.membership.application(),
     "ask_id": lambda seeded: seeded.membership.ask(),
-    "call_id": lambda seeded: seeded.membership.member_call(),
     "role_id": lambda seeded: seeded.membership.held_role(),
     "code": lambda seeded: seeded.membership.unit(),
     "commitment": lambda _: "organise.delegate_roles",

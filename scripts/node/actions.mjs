@@ -214,10 +214,12 @@ function findActions() {
     const isSameCaller = (other) =>
       other.site === action.site || other.site === other.node || action.site === action.node;
     const save = action.kind === "change" && found.find((other) => isSameForm(other) && isSameCaller(other));
+    // Such a form offers only the undo of its `save`.
+    if (save) return [Object.assign(action, { owner: save })];
     const walk = new Walk();
     const count = oneOf([...action.walk.undos].map(([undo, scope]) => walk.countCall(undo, scope)));
-    const undo = { name: `${action.name}:undo`, kind: "undo", walk, count, site: action.site, owner: save || action };
-    return [Object.assign(action, { owner: save || undefined }), ...(walk.routes.size ? [undo] : [])];
+    const undo = { name: `${action.name}:undo`, kind: "undo", walk, count, site: action.site, owner: action };
+    return walk.routes.size ? [action, undo] : [action];
   });
 }
 

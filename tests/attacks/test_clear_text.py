@@ -33,8 +33,8 @@ from tests.attacks.text_fields import TextField, text_fields
 from tests.conftest import System
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
-from tests.contract.seeded_data import SeededData
-from tests.contract.seeded_data.values import SAMPLE_VALUES, Body
+from tests.contract.seeded_data import SeededData, samples_of
+from tests.contract.seeded_data.values import Body
 from tests.support import fork_server, process
 from tests.support.clear_text import PAGE, Fate, fate_in, reviewed_fields
 
@@ -45,11 +45,18 @@ NOT_STORED = {
     "/campaign/phones/clear-up phones.subject": "it only selects records",
     "/campaign/areas* *earlier_entrances.label": "it is only compared",
     "/campaign/campaigns earlier.*": "it is only compared",
+    "/campaign/me/leader-offer earlier_topics": "it is only compared",
+    "/membership/* earlier_interests": "it is only compared",
+    "/membership/me earlier_competences": "it is only compared",
+    "/metrics/targets goals.earlier.*": "it is only compared",
+    "/access/connections/webhook earlier.*": "it is only compared",
+    "/membership/members/call-notes* removed_interests": "it only selects what to remove",
     "/campaign/conversations/void logged_by": "it only selects records",
     "/access/me/token unit": "it only selects a role",
     "/mail/*/preview *": "the text is only rendered",
     "/mail/mailings/test *": "the message is only sent",
     "/membership/* *token": "only a hash is stored or looked up",
+    "/membership/interest replaces": "it is a token, whose hash is looked up",
     "/access/connections secret": "only a hash is stored",
     "/access/sign-in/code email": "only a hash is stored",
     "/membership/* proof": "it is only checked",
@@ -133,13 +140,17 @@ def new_request(seeded: SeededData, field: TextField) -> Request:
     match field.route, field.name:
         case _, "closed_reason":
             body["open"] = False
-        case "/membership/members", "personal_number":
-            body["birth_date"] = None
-        case "/membership/members/batch", "items.personal_number":
-            body["items"][0]["birth_date"] = None
+        case (
+            "/membership/members" | "/membership/members/batch",
+            "personal_number" | "items.personal_number",
+        ):
+            body.get("items", [body])[0]["birth_date"] = None
         case "/campaign/activities/restore", "link":
             cancel = f"/activities/{path['activity_id']}/cancel"
             seeded.campaign.write("POST", cancel, {"reason": "weather"})
+        case "/campaign/activities/series/revert", "dates.closed_reason":
+            path["activity_id"] = seeded.campaign.activity()
+            body["dates"] = [{"activity_id": path["activity_id"], "open": False}]
         case "/campaign/consultations", "statements":
             del body["options"]
         case "/campaign/consultations/open", "units":
@@ -159,6 +170,9 @@ def try_field(seeded: SeededData, home: Path, field: TextField) -> Fate:
     if not marked_texts(field):
         return try_forbidden_marker(seeded, field)
     request = new_request(seeded, field)
+    if "earlier" in field.name:
+        # Once the example's own values are stored, no earlier value makes it stale.
+        assert is_accepted(request.send(request.body)), str(field)
     valid = field.read(request.body)
     refusals = []
     for text, marker in marked_texts(field, valid).items():
@@ -167,7 +181,7 @@ def try_field(seeded: SeededData, home: Path, field: TextField) -> Fate:
             # Look at once, because a later request may overwrite the value.
             return fate_in(home / f"{field.op.service}.db", marker, decrypt)
         refusals.append(answer.text)
-    valid = valid or field.read(SAMPLE_VALUES | {"unit": seeded.home})
+    valid = valid or field.read(samples_of(field.op) | {"unit": seeded.home})
     if field.name in ONLY_COMPARED:
         control = request.send(request.body)
     elif valid is not None:

@@ -69,7 +69,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     assert entry["who"] == registrar.member_id
 
     for method, part, body in (
-        ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
+        ("POST", "call-notes", {"call": {"called_on": TODAY, "answer": "reached"}}),
         ("PUT", "union-contact", {"agreed": True}),
         (
             "PATCH",

@@ -30,8 +30,10 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "area_ids": lambda seeded: seeded.campaign.area(),
     "areas": lambda seeded: seeded.campaign.area(),
     "assignment_id": lambda seeded: seeded.campaign.visited["id"],
+    "call_id": lambda seeded: seeded.membership.member_call(),
     "code": lambda seeded: seeded.home,
     "completion_ids": lambda seeded: seeded.training.completion(),
+    "earlier_campaign_id": IN_PATHS["campaign_id"],
     "earlier_required": lambda seeded: seeded.training.course(),
     "first": lambda seeded: seeded.membership.member(),
     "ids": lambda seeded: seeded.campaign.proposal(),
@@ -41,6 +43,7 @@ REFERENCES: dict[str, Callable[[SeededData], object]] = {
     "members": lambda seeded: seeded.membership.member(),
     "mentee_id": lambda seeded: seeded.membership.member(),
     "mentor_id": lambda seeded: seeded.membership.mentor_id,
+    "message_ids": lambda seeded: seeded.mail.invitation(),
     "offer_ids": lambda seeded: seeded.training.offer(),
     "original_id": lambda seeded: seeded.campaign.proposal(),
     "outgoing": lambda seeded: seeded.membership.held_role(),
@@ -68,6 +71,8 @@ NO_REFERENCES = {
     "id": "the caller makes it up",
     "retry_id": "the caller makes it up",
     "conference_id": "the party's conference is everybody's",
+    "districts.code": "it names an election district of the request's own unit",
+    "results.code": "it names an election district of the request's own unit",
 }
 
 OPEN = {
@@ -107,6 +112,8 @@ class Attack:
     name: str
     value: str
     is_list: bool = False
+    parents: tuple[str, ...] = ()
+    """The fields that lead to a nested field. In a list, the first item is attacked."""
 
 
 @pytest.fixture
@@ -135,7 +142,7 @@ def test_district_token_cannot_read_or_change_another_district(
             answer = send_as_district(attacker, op, with_attack(good, op, attack))
             if is_refused(answer):
                 continue
-            accepted.append(f"{op} with {attack.part} {attack.name}")
+            accepted.append(f"{op} with {attack.part} {'.'.join((*attack.parents, attack.name))}")
             if attack.part == "path" or seeded.home in answer.text:
                 faults.append(f"{accepted[-1]}: {answer.status_code} {answer.text[:200]}")
             # The request has been carried out, so a repetition would be refused for that reason.
@@ -186,9 +193,9 @@ def attacks(victim: SeededData, op: Operation) -> Iterator[Attack]:
     for reference in references(op, op.query):
         value = victim.shared(REFERENCES[reference.name])
         yield Attack("query", reference.name, value)
-    for reference in references(op, fields(op)):
+    for reference in references(op, op.resolved(op.body or {}).get("properties", {})):
         value = victim.shared(REFERENCES[reference.name])
-        yield Attack("body", reference.name, value, reference.is_list)
+        yield Attack("body", reference.name, value, reference.is_list, reference.parents)
 
 
 def with_attack(good: Request, op: Operation, attack: Attack) -> Request:
@@ -198,36 +205,39 @@ def with_attack(good: Request, op: Operation, attack: Attack) -> Request:
     if attack.part == "query":
         return replace(good, query={**good.query, attack.name: attack.value})
     body = deepcopy(good.body)
-    target = body["items"][0] if op.is_batch else body
+    target = body
+    for parent in attack.parents:
+        nested = target.setdefault(parent, {})
+        target = nested[0] if isinstance(nested, list) else nested
     target[attack.name] = [attack.value] if attack.is_list else attack.value
     for name in REPLACES.get(attack.name, []):
         del target[name]
     return replace(good, body=body)
 
 
-def fields(op: Operation) -> dict[str, Any]:
-    """Return the field schemas of the request body, or of one item for a batch route."""
-    body = op.resolved(op.body or {})
-    if op.is_batch:
-        body = op.resolved(body["properties"]["items"]["items"])
-    return dict(body.get("properties", {}))
-
-
 @dataclass(frozen=True)
 class ReferenceField:
     name: str
     is_list: bool
+    parents: tuple[str, ...]
 
 
-def references(op: Operation, schemas: Any) -> Iterator[ReferenceField]:
-    """Yield each field that refers to another resource."""
+def references(
+    op: Operation, schemas: Any, parents: tuple[str, ...] = ()
+) -> Iterator[ReferenceField]:
+    """Yield each field that refers to another resource, at any depth."""
     for name, schema in schemas.items():
-        is_id = "uuid" in (schema.get("format"), schema.get("items", {}).get("format"))
-        if name in NO_REFERENCES or f"{op}: {name}" in OPEN or not (is_id or name in REFERENCES):
+        item = op.resolved(schema.get("items", schema))
+        if "properties" in item:
+            yield from references(op, item["properties"], (*parents, name))
+            continue
+        if name in NO_REFERENCES or ".".join((*parents, name)) in NO_REFERENCES:
+            continue
+        if f"{op}: {name}" in OPEN or not (item.get("format") == "uuid" or name in REFERENCES):
             continue
         if name not in REFERENCES:
             pytest.fail(f"Write what {name} of {op} refers to into REFERENCES in {__file__}.")
-        yield ReferenceField(name, is_list="items" in schema)
+        yield ReferenceField(name, is_list="items" in schema, parents=parents)
 
 
 def own_responses(

@@ -228,8 +228,10 @@ def test_branch_token_cannot_list_district_wide_data(seeded: SeededData, api: Ap
     for op in lists:
         token = api.token(needed_scopes(op), "1280")
         path = seeded.path_values(op)
-        assert refused(api.send(op, path, query={"unit": "skane"}, token=token)), str(op)
-        assert api.send(op, path, query={"unit": "1280"}, token=token).status_code == 200, str(op)
+        district = api.send(op, path, query=seeded.query(op) | {"unit": "skane"}, token=token)
+        assert refused(district), str(op)
+        branch = api.send(op, path, query=seeded.query(op) | {"unit": "1280"}, token=token)
+        assert branch.status_code == 200, str(op)
 
 
 def test_branch_token_cannot_move_members_or_units_between_branches(

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from tests.contract.api import Operation, Schema, types
-from tests.contract.seeded_data.values import SAMPLE_VALUES, Body
+from tests.contract.seeded_data import samples_of
+from tests.contract.seeded_data.values import Body
 
 FIRST_ITEM = "[item]"
 FIRST_KEY = "[key]"
@@ -53,7 +54,7 @@ class TextField:
 
     def write(self, body: Body, text: str) -> Body:
         """Return a copy of the body with the text in this field."""
-        written: Body = _write(body, self.steps, text)
+        written: Body = _write(body, self.steps, text, samples_of(self.op))
         return written
 
 
@@ -61,17 +62,17 @@ def _key_of(part: Body, step: str) -> str:
     return next(iter(part), "sv") if step in (FIRST_KEY, FIRST_VALUE) else step
 
 
-def _write(part: Any, steps: tuple[str, ...], text: str) -> Any:
+def _write(part: Any, steps: tuple[str, ...], text: str, samples: Body) -> Any:
     if not steps:
         return text
     if steps[0] == FIRST_ITEM:
         first, *others = part or [None]
-        return [_write(first, steps[1:], text), *others]
+        return [_write(first, steps[1:], text, samples), *others]
     part = part or {}
     key = _key_of(part, steps[0])
     if steps[0] == FIRST_KEY:
         return {**part, text: part.get(key, "text")}
-    return {**part, key: _write(part.get(key) or SAMPLE_VALUES.get(key), steps[1:], text)}
+    return {**part, key: _write(part.get(key) or samples.get(key), steps[1:], text, samples)}
 
 
 def text_fields(op: Operation) -> list[TextField]:

@@ -9,7 +9,8 @@ from typing import Any
 
 from infra.validation import partial_dates
 from tests.contract.api import JSON_TYPES, Operation, Schema, types
-from tests.contract.seeded_data.values import SAMPLE_VALUES, TOMORROW
+from tests.contract.seeded_data import samples_of
+from tests.contract.seeded_data.values import TOMORROW, Body
 
 MARK = "qz7-"
 """A marker added to invalid input, to detect responses that echo the input."""
@@ -124,15 +125,15 @@ KNOWN_WORDS = {"true", "false", "null"}
 
 def spoiled(op: Operation, good: Any, closed: str) -> Iterator[Spoiled]:
     """Yield variants of the route's valid body, each with one invalid value."""
+    samples = samples_of(op)
     # An empty list has no item to spoil.
-    good = good | {name: SAMPLE_VALUES[name] for name in SAMPLE_VALUES if good.get(name) == []}
+    good = good | {name: samples[name] for name in samples if good.get(name) == []}
     for value in ANY_KIND:
         if not isinstance(value, dict):
             yield Spoiled(value, "body", None)
     for path, value, name in _object(op, op.resolved(op.body or {}), good, closed):
         field = ".".join(map(str, (*path[:-1], name)))
-        whole = {key: SAMPLE_VALUES[key] for key in path[:1] if key in SAMPLE_VALUES} | good
-        yield Spoiled(_changed(whole, path, value), field, value)
+        yield Spoiled(_changed(good, path, value, samples), field, value)
 
 
 class Missing:
@@ -148,7 +149,9 @@ def _object(
         shown = name if re.fullmatch(r"[A-Za-z0-9_]{1,40}", name) else "(unknown)"
         yield (name,), f"{MARK}value", shown
     for name, field_schema in schema["properties"].items():
-        as_good = good[name] if name in good else SAMPLE_VALUES[name]
+        as_good = good[name] if name in good else samples_of(op)[name]
+        if as_good is None:
+            as_good = samples_of(op).get(name)
         for path, value, leaf in _value(op, op.resolved(field_schema), name, as_good, closed):
             yield (name, *path), value, leaf if path else name
 
@@ -249,10 +252,12 @@ def wrong_query(schema: Schema, good: str) -> Iterator[str]:
     yield from (t for t in wrong_texts(schema, "", good, "") if not re.search("[\ud800-\udfff]", t))
 
 
-def _changed(good: Any, path: Path, value: Any) -> Any:
+def _changed(good: Any, path: Path, value: Any, samples: Body) -> Any:
     changed = deepcopy(good)
     at = changed
     for step in path[:-1]:
+        if isinstance(step, str) and step not in at:
+            at[step] = deepcopy(samples[step])
         at = at[step]
     if value is Missing:
         del at[path[-1]]

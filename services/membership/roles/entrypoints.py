@@ -139,7 +139,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     @http(
         "POST",
         "/successions",
-        "membership:welcome",
+        APPOINT_SCOPE,
         response=schemas.RoleResponse,
         change_log_retention="short",
     )
@@ -151,7 +151,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         An officer must have confirmed their identity recently. The successor is invited as for any
         appointment.
         """
-        self.caller.require(APPOINT_SCOPE)
+        self.caller.require("membership:welcome")  # As for starting and ending a single role.
         return successions.replace_holder(session, tree, body)
 
     @http("POST", "/boards", APPOINT_SCOPE, change_log_retention="short")

@@ -24,7 +24,7 @@ from tests.contract.seeded_data import (
     training,
 )
 from tests.contract.seeded_data.base import Example, PathValues
-from tests.contract.seeded_data.values import EARLIER, Body
+from tests.contract.seeded_data.values import EARLIER, SAMPLE_VALUES, Body
 
 _DEAD_LETTERS = Example(lambda _: {"ids": [str(uuid4())]}, replay="harmless")
 
@@ -58,6 +58,11 @@ IN_PATHS: PathValues = {
 
 def example_of(op: Operation) -> Example:
     return EXAMPLES.get(str(op), Example())
+
+
+def samples_of(op: Operation) -> Body:
+    """Return valid values for the fields that the route's example leaves out, by name."""
+    return SAMPLE_VALUES | example_of(op).samples
 
 
 class SeededData:

@@ -197,7 +197,17 @@ EXAMPLES = {
         path={"name": lambda seeded: seeded.access.party_connection()},
         replay="harmless",
     ),
-    "access PUT /connections/{name}/webhook": Example(_webhook, path=_WEBHOOK, replay="harmless"),
+    "access PUT /connections/{name}/webhook": Example(
+        _webhook,
+        path=_WEBHOOK,
+        samples={
+            "earlier": {
+                "url": "https://atlas.invalid/old",
+                "events": ["training.course_completed.v1"],
+            }
+        },
+        replay="harmless",
+    ),
     "access DELETE /connections/{name}/webhook": Example(path=_WEBHOOK, replay="differs"),
     "access POST /connections/{name}/webhook/replay": Example(
         lambda _: {"source": "training", "after": 0}, path=_WEBHOOK, replay="harmless"

@@ -25,6 +25,8 @@ class Example:
     path: PathValues = field(default_factory=dict)
     """Overrides `IN_PATHS`."""
     query: dict[str, str | Callable[[SeededData], str]] = field(default_factory=dict)
+    samples: Body = field(default_factory=dict)
+    """Overrides `SAMPLE_VALUES`, for a name that has another type in another route."""
     extra_scope: str = ""
     """A scope that this request needs besides the route's own, such as one that it grants."""
     conflict: Body | None = None

@@ -435,7 +435,7 @@ def _phone_report(seeded: SeededData) -> Body:
 
 def _existing_area(seeded: SeededData) -> Body:
     area = _area(seeded)
-    change = {name: area[name] for name in ("name", "entrances", "door_count", "mode")}
+    change = {name: area[name] for name in ("name", "polygon", "entrances", "door_count", "mode")}
     return {"area_id": seeded.campaign.area(), **change}
 
 
@@ -606,6 +606,7 @@ EXAMPLES = {
             "ends_on": str(TOMORROW),
             "topics": ["skola"],
         },
+        samples={"earlier": {"topics": ["skola"], **ONLINE_TEXTS}},
         replay="harmless",
     ),
     "campaign POST /campaigns/{campaign_id}/end": Example(

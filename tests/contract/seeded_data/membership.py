@@ -551,9 +551,13 @@ EXAMPLES = {
     "membership POST /applications/{application_id}/approve": Example(empty, replay="harmless"),
     "membership POST /applications/{application_id}/decline": Example(empty, replay="harmless"),
     "membership POST /asks/{ask_id}/void": Example(empty, replay="harmless"),
-    "membership POST /boards": Example(_board, replay="harmless"),
+    "membership POST /boards": Example(
+        _board,
+        samples={"earlier": [{"id": str(uuid4()), "mandate_until": str(TOMORROW)}]},
+        replay="harmless",
+    ),
     "membership POST /successions": Example(
-        _succession, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
+        _succession, conflict={"area": "Ett annat"}, extra_scope="membership:welcome"
     ),
     "membership POST /roles": Example(
         _held_role, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
@@ -659,7 +663,9 @@ EXAMPLES = {
         for path in ("", *(f"/{{import_id}}{part}" for part in IMPORT_PARTS))
     },
     "membership GET /fee-system/changes": Example(extra_scope="membership:personal"),
-    "membership POST /interest": Example(_interest, replay="harmless"),
+    "membership POST /interest": Example(
+        _interest, samples={"replaces": "A" * 32}, replay="harmless"
+    ),
     "membership POST /interest/confirm": Example(_subscription, replay="harmless"),
     "membership POST /interest/invited": Example(_invited_signup, replay="differs"),
     "membership POST /interest/withdraw": Example(
@@ -770,6 +776,7 @@ EXAMPLES = {
     "membership POST /members/after-call": Example(_join_after_call, replay="differs"),
     "membership POST /members/{member_id}/call-notes": Example(
         _call_notes,
+        samples={"replaces": {"call_id": str(uuid4())}},
         path={"member_id": lambda seeded: seeded.membership.member()},
         replay="harmless",
     ),

@@ -51,6 +51,13 @@ EXAMPLES = {
             ],
             "force": False,
         },
+        samples={
+            "earlier": {
+                "target": 5,
+                "local_target": 5,
+                "baseline": {"value": 4, "source": "Protokollet"},
+            }
+        },
         replay="harmless",
     ),
     "metrics GET /goals/{key}/waves": Example(
@@ -79,6 +86,7 @@ EXAMPLES = {
             "year": lambda _: 2032,
             "unit": lambda seeded: seeded.branch,
         },
+        samples={"earlier": 4},
         replay="harmless",
     ),
 }

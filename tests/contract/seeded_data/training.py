@@ -177,7 +177,9 @@ EXAMPLES = {
         replay="harmless",
     ),
     "training POST /offers": Example(
-        lambda seeded: {"offers": [_offer(seeded)]}, replay="harmless"
+        lambda seeded: {"offers": [_offer(seeded)]},
+        samples={"replaces": [str(uuid4())]},
+        replay="harmless",
     ),
     "training POST /offers/batch": Example(
         lambda seeded: {"items": [_offer(seeded)]}, replay="harmless"

@@ -299,11 +299,26 @@ export async function sendAsPhoneAtOnce(path, body) {
   return parseJsonBody(response);
 }
 
-/** Returns a random UUID, as the id of something that a request creates. Pages without TLS lack `crypto.randomUUID`. */
-export function newId() {
+/**
+ * Returns a random UUID (version 4), for an id that must not tell when it was made, such as that of something anonymous.
+ * Pages without TLS lack `crypto.randomUUID`.
+ */
+export function randomId() {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40; // Version 4.
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80; // The standard variant.
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+}
+
+let lastIdTime = 0;
+
+/**
+ * Returns the id of something that a request creates. Like the server's own ids, it begins with the time (version 7),
+ * so a list that is sorted by day and then by id shows a day's records in the order in which they were made.
+ */
+export function newId() {
+  lastIdTime = Math.max(Date.now(), lastIdTime + 1);
+  const time = lastIdTime.toString(16).padStart(12, "0");
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${randomId().slice(15)}`;
 }

@@ -1,6 +1,6 @@
 /** The link with which this page was opened. The services are asked about it while the rest of the page loads. */
 
-import { ApiError, hasErrorCode, newId, renewToken, send } from "../api/requests.js";
+import { ApiError, hasErrorCode, randomId, renewToken, send } from "../api/requests.js";
 import { readState } from "./storage.js";
 
 // Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
@@ -10,7 +10,7 @@ export const token = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
  * By this id, the server knows the device again after its cookie was lost. It is a promise, because two scripts import
  * this module at once, and Safari lets the second one run on before a top-level `await` has finished.
  */
-export const deviceId = readState("device").then((stored) => stored ?? newId());
+export const deviceId = readState("device").then((stored) => stored ?? randomId());
 
 /** Whether this device's access was withdrawn. The server has then had the browser delete its database. */
 export let wasWithdrawn = false;

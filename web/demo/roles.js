@@ -9,7 +9,7 @@
  * only when the data for that role exists (`is_ready`).
  */
 
-import { newId, send } from "../api/requests.js";
+import { randomId, send } from "../api/requests.js";
 import { forgetPerson } from "../api/visitor.js";
 import { t } from "../texts/demo/index.js";
 import { formatPercent } from "../texts/formats.js";
@@ -177,7 +177,7 @@ async function signIn(roleName, unit) {
   const { token: volunteerToken } = await send("/access/demo-roles/sign-in", { role: roleName, unit });
   // Each volunteer's device is given an area of doors. With the same id, a returning visitor gets the same area, and
   // does not use up the free ones.
-  const deviceId = localStorage.getItem("demo_device") ?? newId();
+  const deviceId = localStorage.getItem("demo_device") ?? randomId();
   localStorage.setItem("demo_device", deviceId);
   if (volunteerToken) await send("/access/sessions", { token: volunteerToken, id: deviceId });
   await deleteStoredData();

@@ -1,6 +1,6 @@
 /** What a form's fields hold at one moment, and how that differs from what they held before. */
 
-import { newId } from "../api/requests.js";
+import { newId, randomId } from "../api/requests.js";
 
 /**
  * Values by the field's name. A control holds a text, a list of texts, a boolean or a file, and `Fields.state` anything.
@@ -42,12 +42,17 @@ export class Values {
     return this.idFor("");
   }
 
+  /** As `id`, for something anonymous, whose id must not tell when it was made. */
+  get anonymousId() {
+    return this.idFor("anonymous", randomId);
+  }
+
   /**
    * As `id`, for each further thing that the form creates.
    * @param {string} purpose
    */
-  idFor(purpose) {
-    const id = this.#ids.get(purpose) ?? newId();
+  idFor(purpose, makeId = newId) {
+    const id = this.#ids.get(purpose) ?? makeId();
     this.#ids.set(purpose, id);
     return id;
   }

@@ -59,6 +59,9 @@ def close_finished_wave(session: Session, today: date) -> bool:
     Several processes can run this at once without blocking each other.
     """
     finished = select(Wave).where(Wave.closed_on.is_(None), Wave.closes_on < today)
+    # Of two waves with the same last day, the one that opened later is closed last, and so counts
+    # as the latest.
+    finished = finished.order_by(Wave.closes_on, Wave.opens_on, Wave.id)
     wave = take_first(session, finished.with_for_update(skip_locked=True), id_column=Wave.id)
     if wave is not None:
         _close(session, wave)

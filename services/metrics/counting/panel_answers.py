@@ -6,7 +6,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import Select, String, func, select
+from sqlalchemy import BigInteger, Select, String, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, update_all
@@ -27,6 +27,10 @@ class PanelCount(Base):
     """The number of answers, and of positive ones, for a unit and goal in one survey round.
 
     `shown` is false if the count is hidden because so few answers could identify a member.
+
+    `last_position` is the feed position of the wave's last answer. A wave's answers are published
+    when it closes, so this tells which of two waves with the same `closed_on` closed last. It is 0
+    for a wave that was counted in format 2 or earlier.
     """
 
     __tablename__ = "panel_count"
@@ -38,6 +42,10 @@ class PanelCount(Base):
     answers: Mapped[int]
     good: Mapped[int]
     shown: Mapped[bool]
+    last_position: Mapped[int] = mapped_column(BigInteger, server_default="0")
+
+
+CLOSING_ORDER = (PanelCount.closed_on, PanelCount.last_position, PanelCount.wave_id)
 
 
 def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
@@ -59,11 +67,13 @@ def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
             "answers": len(grades),
             "good": sum(grades),
             "shown": False,
+            "last_position": 0,
         }
         for (unit, goal, wave_id, closed_on), grades in answers.items()
     ]
     advisory_lock(session, AdvisoryLock.PANEL_COUNTS)
     increment_all(session, PanelCount, rows, "answers", "good")
+    _store_last_positions(session, events)
     _suppress_small_counts(session, {event.data.wave_id for event in events})
     note_changed(session, ALL_UNITS)
 
@@ -75,7 +85,7 @@ def latest_answers(
     last_wave = (
         select(PanelCount.wave_id)
         .where(PanelCount.unit == ROOT, PanelCount.closed_on.between(date(day.year, 1, 1), day))
-        .order_by(PanelCount.closed_on.desc(), PanelCount.wave_id.desc())
+        .order_by(*(column.desc() for column in CLOSING_ORDER))
         .limit(1)
     )
     counts = _published_counts(units).where(PanelCount.wave_id == last_wave.scalar_subquery())
@@ -102,9 +112,7 @@ def first_answers(
     first: dict[tuple[str, str], tuple[int, int]] = {}
     with_second_wave = set()
     counts = _published_counts(units).where(PanelCount.closed_on <= until)
-    for unit, goal, answers, good in session.execute(
-        counts.order_by(PanelCount.closed_on, PanelCount.wave_id)
-    ):
+    for unit, goal, answers, good in session.execute(counts.order_by(*CLOSING_ORDER)):
         if (unit, goal) in first:
             with_second_wave.add((unit, goal))
         else:
@@ -131,6 +139,20 @@ def _grades(data: PanelData) -> Iterator[_Grade]:
     yield _Grade("influence_local", is_good=data.influence_local >= MIN_GOOD_GRADE)
     yield _Grade("influence_regional", is_good=data.influence_regional >= MIN_GOOD_GRADE)
     yield _Grade("influence_national", is_good=data.influence_national >= MIN_GOOD_GRADE)
+
+
+def _store_last_positions(session: Session, events: Sequence[Event[PanelData]]) -> None:
+    """Give all rows of a wave the same position, in whatever order its answers arrive."""
+    positions: dict[UUID, list[int]] = defaultdict(list)
+    for event in events:
+        positions[event.data.wave_id].append(event.position)
+    for wave_id, new_positions in positions.items():
+        wave_condition = PanelCount.wave_id == wave_id
+        stored = session.scalar(select(func.max(PanelCount.last_position)).where(wave_condition))
+        last_position = max(stored or 0, *new_positions)
+        session.execute(
+            update(PanelCount).where(wave_condition).values(last_position=last_position)
+        )
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:

@@ -1,11 +1,12 @@
 """The tables of courses, their prerequisites and their sessions."""
 
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
 from marshmallow import validate
-from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, types
+from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, func, literal, types
+from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.contracts.occasions import Mode
@@ -69,6 +70,9 @@ MOVING_FIELDS = ("starts_on", "starts_at", "ends_at", "mode", "place", "address"
 CHANGEABLE_FIELDS = (*MOVING_FIELDS, "ends_on", "capacity", "open")
 
 
+BEFORE_ANY_TIME = datetime(1970, 1, 1, tzinfo=UTC)
+
+
 class CourseSession(Replayable):
     """A scheduled session of a course, held by a unit.
 
@@ -112,6 +116,16 @@ class CourseSession(Replayable):
     def dated_condition(cls) -> ColumnElement[bool]:
         """`not always_open` as an SQL condition."""
         return cls.id != cls.course_id
+
+    @hybrid_property
+    def order_in_day(self) -> datetime:
+        """`starts_at` as a sort key, in which a session without a time of day comes first."""
+        return self.starts_at or BEFORE_ANY_TIME
+
+    @order_in_day.inplace.expression
+    @classmethod
+    def _order_in_day_in_sql(cls) -> ColumnElement[datetime]:
+        return func.coalesce(cls.starts_at, literal(BEFORE_ANY_TIME, UtcDateTime))
 
     @property
     def calendar_uid(self) -> str:
@@ -204,3 +218,6 @@ class CourseSession(Replayable):
         self.status = "cancelled"
         self.cancel_reason = reason
         return True
+
+
+EARLIEST_FIRST = (CourseSession.starts_on, CourseSession.order_in_day, CourseSession.id)

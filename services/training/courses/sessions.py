@@ -23,6 +23,7 @@ from infra.programme.tree import Tree
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.training.courses.events import SessionChanged, SessionMoved
 from services.training.courses.models import (
+    EARLIEST_FIRST,
     MAX_LENGTH,
     MOVING_FIELDS,
     Course,
@@ -55,8 +56,7 @@ def list_sessions(
             CourseSession.dated_condition(),
             ~begun_condition if query.stage == "upcoming" else begun_condition,
         )
-    order = (CourseSession.starts_on, CourseSession.id)
-    return page(session, course_sessions, order, query, ascending=query.stage != "begun")
+    return page(session, course_sessions, EARLIEST_FIRST, query, ascending=query.stage != "begun")
 
 
 def plan_session(session: Session, tree: Tree, request: SessionRequest) -> Created[CourseSession]:

@@ -22,7 +22,7 @@ from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.schema import from_attributes
 from services.training.courses.course_schemas import Description
-from services.training.courses.models import Course, CourseSession, Link
+from services.training.courses.models import EARLIEST_FIRST, Course, CourseSession, Link
 from services.training.courses.prerequisites import required_courses
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.enrolments.queries import enrolment_of
@@ -150,7 +150,7 @@ def _select_own_sessions(
         dated_condition | (Course.kind != INTRODUCTION),
         to_take_condition | (dated_condition & booked_condition),
     )
-    return query.order_by(CourseSession.starts_on, CourseSession.id)
+    return query.order_by(*EARLIEST_FIRST)
 
 
 class _SuggestionRank(NamedTuple):

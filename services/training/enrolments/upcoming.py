@@ -24,7 +24,7 @@ from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.training.courses.calendar_entries import venue_of
-from services.training.courses.models import Course, CourseKind, CourseSession
+from services.training.courses.models import EARLIEST_FIRST, Course, CourseKind, CourseSession
 from services.training.enrolments.distances import municipalities_near
 from services.training.enrolments.queries import count_participants
 from services.training.obligations.deadlines import EDUCATION
@@ -69,8 +69,7 @@ def list_upcoming(
     statement = select_upcoming().where(
         open_near_unit_condition(tree, query.unit) | (related_condition & accessible_condition)
     )
-    key = (CourseSession.starts_on, CourseSession.id)
-    sessions = page(session, statement, key, query, ascending=True)
+    sessions = page(session, statement, EARLIEST_FIRST, query, ascending=True)
     return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
 
 
@@ -83,7 +82,7 @@ def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
     statement = select_upcoming().where(
         open_near_unit_condition(tree, unit) | own_condition, Course.kind == EDUCATION
     )
-    sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
+    sessions = session.scalars(statement.order_by(*EARLIEST_FIRST)).all()
     candidates = describe_upcoming(session, tree, unit, sessions)
     for upcoming in sorted(candidates, key=_nearest_first):
         if upcoming.starts_on is None or upcoming.is_full:

@@ -88,6 +88,30 @@ def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> Non
     assert past.value == 0.375
 
 
+@pytest.mark.parametrize(("earlier", "later"), [(FIRST, SECOND), (SECOND, FIRST)])
+@pytest.mark.parametrize("is_handled_backwards", [False, True])
+def test_wave_that_closed_last_on_a_day_is_the_latest(
+    metrics: Metrics,
+    monkeypatch: pytest.MonkeyPatch,
+    earlier: UUID,
+    later: UUID,
+    is_handled_backwards: bool,
+) -> None:
+    monkeypatch.setitem(WAVES, FIRST, WAVES[SECOND])
+    entries = [answered(metrics, earlier, "SE", grade) for grade in [4] * 10 + [3] * 30]
+    entries += [answered(metrics, later, "SE", grade) for grade in [4] * 30 + [3] * 10]
+    if is_handled_backwards:
+        entries.reverse()
+
+    metrics.handle(entries[:50])
+    metrics.handle(entries[50:])
+
+    shown = scoreboard(metrics, "SE")["voice_matters"]
+    assert shown.value == 0.75
+    assert shown.target == 0.25
+    assert [wave.wave_id for wave in by_wave(metrics, "SE")] == [earlier, later]
+
+
 @pytest.mark.parametrize(
     ("good", "status"),
     [(22, "met"), (16, "no_clear_change"), (13, "no_clear_change"), (2, "behind")],

@@ -3,7 +3,7 @@
  * An answer is one of the options, or a ballot on all statements. It is secret, so the browser does not store it.
  */
 
-import { ApiError, hasErrorCode, newId } from "../../api/requests.js";
+import { ApiError, hasErrorCode, randomId } from "../../api/requests.js";
 import { t } from "../../texts/common/index.js";
 import { coverPage } from "../../ui/cover.js";
 import { confirm } from "../../ui/dialog.js";
@@ -49,7 +49,7 @@ export class Answering {
   #progress = null;
   /** @type {Ballot | undefined} */
   #ballot;
-  #statusId = newId();
+  #statusId = randomId();
   #tryToSend;
 
   /**

@@ -4,7 +4,7 @@
 /** @import { Fields, Values } from "../../ui/fields.js" */
 import { patch, post, remove } from "../../api/client.js";
 import { limits } from "../../api/limits/access.js";
-import { newId } from "../../api/requests.js";
+import { randomId } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
 import { openDialog } from "../../ui/dialog.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -193,7 +193,7 @@ export function replaceSecret({ name, suspended_at }) {
   return confirmAndMutate(
     { title: `${confirmLabel}: ${name}`, message, confirmLabel, isDestructive: !suspended_at },
     async () => {
-      const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: { id: newId() } });
+      const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: { id: randomId() } });
       showCredentials(name, secret);
     },
   );

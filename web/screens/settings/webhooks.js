@@ -8,7 +8,7 @@
 /** @import { OwnerNames } from "./owners.js" */
 import { lookUp, post, put, remove } from "../../api/client.js";
 import { limits } from "../../api/limits/access.js";
-import { newId } from "../../api/requests.js";
+import { randomId } from "../../api/requests.js";
 import { formatInstant } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
@@ -141,7 +141,7 @@ function rotateSecret({ name, url, suspended_at }) {
   const about = suspended_at ? t("webhook.take_over_about", { url }) : t("webhook.new_secret_about");
   const question = { title: `${confirmLabel}: ${name}`, message: `${about} ${t("connections.you_own")}`, confirmLabel };
   return confirmAndMutate({ ...question, isDestructive: false }, async () => {
-    const body = { id: newId(), overlap_seconds: OVERLAP_SECONDS };
+    const body = { id: randomId(), overlap_seconds: OVERLAP_SECONDS };
     const { secret } = await post("/access/connections/{name}/webhook/secret", { path: { name }, body });
     showSecret(name, secret);
   });

@@ -128,7 +128,8 @@ function renderNearestRows(byDistance, unit) {
   // `free_seats` is null if the seats are unlimited.
   const withRoom = byDistance.filter((session) => session.free_seats !== 0);
   const nearest = withRoom.slice(0, SESSIONS_SHOWN);
-  const byDate = nearest.sort((a, b) => (a.starts_on ?? "").localeCompare(b.starts_on ?? ""));
+  const startOf = (/** @type {Upcoming} */ session) => `${session.starts_on ?? ""} ${session.starts_at ?? ""}`;
+  const byDate = nearest.sort((a, b) => startOf(a).localeCompare(startOf(b)));
   const entries = byDate.map((session) => sessionEntry(session, unit));
   return entries.length ? itemList(entries) : emptyState(t("courses.none_near"));
 }

@@ -1,6 +1,6 @@
 /** One sentence on what voters said, for the board. It is sent at once, and is not stored with the phone's reports. */
 
-import { ApiError, newId, sendAsPhone } from "../../api/requests.js";
+import { ApiError, randomId, sendAsPhone } from "../../api/requests.js";
 import { hasUnsaved, noteInput } from "../../api/unsaved.js";
 import { html } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
@@ -26,7 +26,7 @@ async function setRetryId(id) {
 
 /** @param {RunOnline} runOnline */
 export const renderProposalButton = (runOnline) =>
-  html`<button ?disabled=${status.isWaiting} @click=${() => runOnline(() => setRetryId(newId()))}>${t("proposal.open")}</button>`;
+  html`<button ?disabled=${status.isWaiting} @click=${() => runOnline(() => setRetryId(randomId()))}>${t("proposal.open")}</button>`;
 
 /** @type {(unit: string, values: FormData) => Promise<string>} */
 async function sendProposal(unit, values) {

@@ -80,7 +80,7 @@ def find_annual_meeting(session: Session, unit: str, today: date) -> AnnualMeeti
         Activity.status != "cancelled",
         Activity.held_on.between(date(today.year, 1, 1), end_of_april),
     )
-    meeting = session.scalar(query.order_by(Activity.held_on, Activity.id).limit(1))
+    meeting = session.scalar(query.order_by(Activity.starts_at, Activity.id).limit(1))
     if meeting is not None:
         return AnnualMeeting(id=meeting.id, day=meeting.held_on, is_held=meeting.status == "held")
     return None

@@ -13,7 +13,7 @@
 /** @import { Action } from "./layout.js" */
 /** @import { Member } from "./membership.js" */
 import { post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+import { randomId } from "../../../api/requests.js";
 import { exportPerson } from "../../../features/members/rights.js";
 import { formatDay } from "../../../texts/formats.js";
 import { confirm } from "../../../ui/dialog.js";
@@ -55,7 +55,7 @@ function pseudonymise(member, session) {
   return confirmAndMutate(question, async () => {
     const newRecord = await post("/membership/members/{member_id}/pseudonymise", {
       path: { member_id: member.id },
-      body: { id: newId() },
+      body: { id: randomId() },
     });
     // An officer of an association or club cannot open a record in the branch above it, and so returns to the list.
     const hasMovedUpToBranch = newRecord.unit !== member.unit;

@@ -179,6 +179,23 @@ def test_sessions_can_be_filtered_by_unit_course_and_date(
     assert listed(from_=date(2026, 6, 12)) == [later]
 
 
+def test_sessions_of_one_day_are_paged_by_their_time(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    planned = []
+    for minutes in (20, 0, 10):
+        starts_at = STARTS + timedelta(minutes=minutes)
+        ends_at = starts_at + timedelta(hours=1)
+        planned.append(plan(session, tree, basic_course, starts_at=starts_at, ends_at=ends_at))
+    late, early, middle = planned
+    query = {"unit": "SE", "course_id": None, "from_": None, "limit": 2, "cursor": None}
+
+    first = list_sessions(session, tree, request_of(SessionsQuery, query))
+    second = list_sessions(session, tree, request_of(SessionsQuery, query | {"cursor": first.next}))
+
+    assert [*first.items, *second.items] == [early, middle, late]
+
+
 def test_unknown_session_raises_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_row(session, CourseSession, uuid4())

@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 
-from icalendar import STATUS, TRANSP, Calendar, Event, Timezone
+from icalendar import STATUS, TRANSP, Calendar, Event, Timezone, vText
 
 from infra.localisation import clock
 
@@ -101,22 +101,23 @@ def _time_zone_in(first_year: int, last_year: int) -> Timezone:
     return Timezone.from_tzinfo(clock.TIME_ZONE, first_date=first, last_date=last)
 
 
-def _normalise_line_breaks(text: str | None) -> str | None:
-    """Normalise all line breaks to LF.
+class _WrittenText(vText):
+    r"""A text that arrives as written.
 
-    icalendar does not escape other line breaks, and parsers would truncate the text at them.
+    icalendar takes the `\N` in `G:\Nya` for a line break. It also leaves other line breaks than LF
+    unescaped, and parsers would truncate the text at them.
     """
-    return text and "\n".join(text.splitlines())
+
+    def to_ical(self) -> bytes:
+        pieces = "\n".join(self.splitlines()).split("\\")
+        return b"\\\\".join(vText(piece).to_ical() for piece in pieces)
 
 
 def _event(occasion: Occasion, stamp: datetime) -> Event:
     whole_days = not isinstance(occasion.starts, datetime)
-    return Event.new(
+    event = Event.new(
         uid=occasion.uid,
         stamp=stamp,
-        summary=_normalise_line_breaks(occasion.title),
-        description=_normalise_line_breaks(occasion.about),
-        location=_normalise_line_breaks(occasion.place),
         start=occasion.starts,
         end=occasion.ends,
         sequence=occasion.sequence,
@@ -124,3 +125,8 @@ def _event(occasion: Occasion, stamp: datetime) -> Event:
         # An all-day entry is only a time window for an activity, so it is not marked as busy.
         transparency=TRANSP.TRANSPARENT if whole_days else TRANSP.OPAQUE,
     )
+    texts = {"summary": occasion.title, "description": occasion.about, "location": occasion.place}
+    for name, text in texts.items():
+        if text is not None:
+            event[name] = _WrittenText(text)
+    return event

@@ -1,44 +1,67 @@
-"""Renders the Markdown that officers write: only bold, italics, headings, lists, links.
+"""Renders what officers write as HTML and as plain text, with only the formatting that forms name.
 
-markdown-it parses a text into a list of tokens, from which we make both HTML and plain text. A
-token's `level` is the number of elements, such as lists or links, that enclose it.
+That is a small part of Markdown: `**bold**`, `*italics*`, `# heading`, `- item` and
+`[name](https://example.org)`. Everything else arrives as written. A Markdown library cannot do
+that, because it reads `2*150 kr eller 3*100 kr` as italics, `+ 50 kr` as a list, and a backslash
+as an escape.
+
+Each line is formatted by itself. A *mark* is a run of one to three asterisks.
 """
 
 import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from functools import lru_cache
-from textwrap import indent
+from itertools import groupby
 from typing import NamedTuple
 
 from jinja2.utils import urlize
-from markdown_it import MarkdownIt
-from markdown_it.common.utils import escapeHtml
-from markdown_it.token import Token
-from markdown_it.tree import SyntaxTreeNode
+from markupsafe import escape
 
 from infra.core.green_threads import cooperative_yield
 
-BARE_URL = re.compile(
+# web/ui/links.js finds the same links.
+LINK = re.compile(
     r"""
-    (?<!\]\() (?<![<\[])  # not after "](", "<" or "[", where it is a link already
-    https?://
-    (?:
-        [^\s<>()\]]       # an ordinary character
-      | \](?!\()          # a "]", unless it ends a link's text
-      | \([^\s<>()]*\)    # a pair of parentheses, as in /wiki/Lund_(stad)
-    )+
-    (?<![.,;:!?*"'”\]])   # the sentence's punctuation is no part of it
+    \[ (?P<name> [^\[\]]+ ) \]
+    \( (?P<address> (?:https?://|mailto:|tel:) (?: [^\s<>()"] | \([^\s<>()]*\) )+ ) \)
+  | https?://
+    (?: [^\s<>()"] | \([^\s<>()]*\) )+  # with pairs of parentheses, as in /wiki/Lund_(stad)
+    (?<![.,;:!?*'”\]])                  # the sentence's punctuation is no part of it
     """,
-    re.VERBOSE,
+    re.VERBOSE | re.IGNORECASE,
 )
 
-DIVIDER = re.compile(r"^ *(?=(?:[-*+] +){2,}[-*+] *$)", re.MULTILINE)
-"""Matches the indentation of a line such as `- - - -`, which Markdown reads as nested lists."""
+MARK = re.compile(r"(?<!\*)\*{1,3}(?!\*)")
+LINK_OR_MARK = re.compile(f"{LINK.pattern} | {MARK.pattern}", LINK.flags)
+# These match at the start of a mark. One that touches a word on its outer side formats nothing.
+OPENING_MARK = re.compile(
+    r"""(?<![^\s(\["“”„«»'\u2018\u2019\u2013\u2014])\*+(?=[^\s*.,;:!?)\]/])"""
+)
+CLOSING_MARK = re.compile(r"(?<=[^\s(\[])\*+(?![\w*(])")
+TIMES_SIGN = re.compile(r"(?<=\d )\*(?=\d)|(?<=\d)\*(?= \d)")
+"""The asterisk in `2 *150` or `2* 150`."""
 
-MAX_LEVEL = 18
-"""The maximum nesting depth. Deeper lists lose text, and deeper emphasis can overflow the stack."""
+BOTH_STYLES = 3
+TAGS = {
+    1: ("<em>", "</em>"),
+    2: ("<strong>", "</strong>"),
+    BOTH_STYLES: ("<strong><em>", "</em></strong>"),
+}
+"""The start and end tags, by the number of asterisks."""
+
+MAX_OPEN_MARKS = 2
+"""Bold can be within italics, or italics within bold. Nothing nests deeper."""
+
+HEADING = re.compile(r"#{1,6} +\S")
+ITEM = re.compile(r"- +\S")
+NO_ITEM = re.compile(r"- +[\d-]")
+"""A line that may be part of a sum, such as `- 50 kr`, or a divider, such as `- - -`."""
 
 MAX_LINKED_WORD_LENGTH = 300
 """The longest word that is checked for a link. `urlize` can take quadratic time on longer ones."""
+
+NO_BREAK_SPACE = "\u00a0"
 
 
 class Formatted(NamedTuple):
@@ -46,115 +69,194 @@ class Formatted(NamedTuple):
     html: str
 
 
-class _Markdown(MarkdownIt):
-    def validateLink(self, url: str) -> bool:  # noqa: N802
-        return bool(re.match("(?i)(https?://|mailto:|tel:).", url))
+@dataclass
+class _Mark:
+    """A mark, whose `unpaired` asterisks are shown as they were written."""
 
-    def normalizeLinkText(self, link: str) -> str:  # noqa: N802
-        """Keep a link's text unchanged, because decoding `%20` would break it in plain text."""
-        return link
+    size: int
+    unpaired: int
+    can_open: bool
+    can_close: bool
+    start_tags: str = ""
+    end_tags: str = ""
 
+    @property
+    def plain(self) -> str:
+        return "*" * self.unpaired
 
-def _render_text(_: object, tokens: list[Token], index: int, *__: object) -> str:
-    """Render a piece of text as HTML, and make links of its `www.` and e-mail addresses."""
-    token = tokens[index]
-    # Links must not be nested. The level does not tell a link from bold or italic text, so no links
-    # are made inside any of them.
-    is_inside_markup = token.level > 0
-    if is_inside_markup:
-        return escapeHtml(token.content)
-    return re.sub(r"\S+", _link_word, token.content)
-
-
-def _link_word(match: re.Match[str]) -> str:
-    cooperative_yield()
-    return urlize(match[0]) if len(match[0]) <= MAX_LINKED_WORD_LENGTH else escapeHtml(match[0])
-
-
-def _let_others_run(*_: object) -> bool:
-    """A parser rule that matches nothing, and only lets other requests run during a long parse."""
-    cooperative_yield()
-    return False
-
-
-# The preset "zero" turns off all syntax, and `breaks` keeps the writer's line breaks.
-MARKDOWN = _Markdown("zero", {"breaks": True})
-MARKDOWN.enable(["heading", "list", "emphasis", "link", "autolink", "newline", "escape"])
-MARKDOWN.add_render_rule("text", _render_text)
-FLAT_MARKDOWN = _Markdown("zero").enable(["link", "autolink", "newline", "escape"])
-"""A parser for only paragraphs and links, which cannot nest deeply."""
-
-for parser in (MARKDOWN, FLAT_MARKDOWN):
-    # "table" and "text" are markdown-it's first rules, so ours is tried before any other.
-    parser.block.ruler.before("table", "let_others_run", _let_others_run)
-    parser.inline.ruler.before("text", "let_others_run", _let_others_run)
-
-
-def _mark_urls(text: str) -> str:
-    """Put each bare URL in `<>`. That makes it a link, whose underscores cannot become italics."""
-    return BARE_URL.sub(r"<\g<0>>", text)
-
-
-def _escape_dividers(text: str) -> str:
-    """Put a backslash before a line such as `- - - -`, so that it is shown as it was written."""
-    return DIVIDER.sub(r"\\", text)
-
-
-def _parse(text: str) -> list[Token]:
-    text = _escape_dividers(_mark_urls(text))
-    tokens = MARKDOWN.parse(text)
-    if _deepest_level(tokens) > MAX_LEVEL:
-        return FLAT_MARKDOWN.parse(text)
-    return tokens
-
-
-def _deepest_level(tokens: list[Token]) -> int:
-    # The tokens within a paragraph, such as emphasis, are children of one token in the list.
-    children = [child for token in tokens for child in token.children or ()]
-    return max((token.level for token in tokens + children), default=0)
+    @property
+    def html(self) -> str:
+        return self.end_tags + self.plain + self.start_tags
 
 
 @lru_cache(maxsize=64)
 def format_text(text: str) -> Formatted:
-    """Render Markdown as an e-mail's plain text and as its HTML, which is safe to embed."""
-    tokens = _parse(text)
-    for token in tokens:
-        if token.type.startswith("heading"):
-            # There are only two sizes of heading: `#` gives h3, and `##` or more gives h4.
-            token.tag = "h3" if token.tag == "h1" else "h4"
-        elif token.type == "list_item_open" and token.info:
-            # `info` is a numbered item's number as written. Keep it, so that an agenda with the
-            # items 1, 2 and 5 is not renumbered.
-            token.attrSet("value", token.info)
-    return _render(tokens)
+    """Render a message as an e-mail's plain text and as its HTML, which is safe to embed."""
+    blocks = []
+    for kind, group in groupby(_lines(text), _kind_of_line):
+        lines = list(group)
+        if kind == "heading":
+            blocks += [_heading(line) for line in lines]
+        elif kind == "item" and not any(map(NO_ITEM.match, lines)):
+            blocks.append(_list(lines))
+        else:
+            blocks.append(_paragraph([_with_emphasis(line) for line in lines]))
+    return _join_blocks(blocks)
 
 
 @lru_cache(maxsize=256)
 def format_links(text: str) -> Formatted:
     """Like `format_text`, but with only paragraphs, line breaks and links, for a public page."""
-    return _render(FLAT_MARKDOWN.parse(_mark_urls(text)))
+    blocks = []
+    for _has_text, lines in groupby(_lines(text), bool):
+        blocks.append(_paragraph([_with_links(line) for line in lines]))
+    return _join_blocks(blocks)
 
 
-def _render(tokens: list[Token]) -> Formatted:
-    plain = "\n\n".join(map(_as_plain, SyntaxTreeNode(tokens).children))
-    return Formatted(plain, MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
+def _lines(text: str) -> list[str]:
+    """Split a text into lines, without trailing spaces, and without empty lines at its ends."""
+    trimmed = "\n".join(line.rstrip() for line in text.splitlines())
+    return trimmed.strip("\n").splitlines()
 
 
-def _as_plain(node: SyntaxTreeNode) -> str:
-    """Render a node and its children as plain text."""
+def _kind_of_line(line: str) -> str:
+    if HEADING.match(line):
+        return "heading"
+    if ITEM.match(line):
+        return "item"
+    return "text" if line else "empty"
+
+
+def _join_blocks(blocks: Sequence[Formatted]) -> Formatted:
+    plain = "\n".join(block.plain for block in blocks)
+    return Formatted(plain, "".join(block.html for block in blocks))
+
+
+def _heading(line: str) -> Formatted:
+    hashes, written = line.split(maxsplit=1)
+    text = _with_emphasis(written)
+    tag = "h3" if hashes == "#" else "h4"
+    return Formatted(f"{text.plain}\n{'-' * len(text.plain)}", f"<{tag}>{text.html}</{tag}>\n")
+
+
+def _list(lines: Sequence[str]) -> Formatted:
+    items = [_with_emphasis(line.removeprefix("- ")) for line in lines]
+    plain = "\n".join(f"- {item.plain}" for item in items)
+    html = "".join(f"<li>{item.html}</li>\n" for item in items)
+    return Formatted(plain, f"<ul>\n{html}</ul>\n")
+
+
+def _paragraph(lines: Sequence[Formatted]) -> Formatted:
+    """Join lines that either all have text, or are all empty. Empty lines need no HTML."""
+    plain = "\n".join(line.plain for line in lines)
+    html = "<br>\n".join(_keep_indentation(line.html) for line in lines)
+    return Formatted(plain, f"<p>{html}</p>\n" if plain.strip() else "")
+
+
+def _keep_indentation(html: str) -> str:
+    text = html.lstrip(" \t")
+    indentation = html.removesuffix(text).expandtabs(4)
+    return NO_BREAK_SPACE * len(indentation) + text
+
+
+def _with_links(line: str) -> Formatted:
+    pieces = []
+    position = 0
+    for link in LINK.finditer(line):
+        pieces.append(_words(line[position : link.start()]))
+        pieces.append(_link(link, _escaped(link["name"] or link[0])))
+        position = link.end()
+    return _join([*pieces, _words(line[position:])])
+
+
+def _with_emphasis(line: str, *, is_link_name: bool = False) -> Formatted:
+    pieces = list(_split(line, is_link_name=is_link_name))
+    _pair_marks([piece for piece in pieces if isinstance(piece, _Mark)])
+    return _join(pieces)
+
+
+def _split(line: str, *, is_link_name: bool) -> Iterator[Formatted | _Mark]:
+    """Split a line into links, marks, and the text between them."""
+    # Links must not be nested.
+    pattern = MARK if is_link_name else LINK_OR_MARK
+    format_between = _escaped if is_link_name else _words
+    position = 0
+    for match in pattern.finditer(line):
+        cooperative_yield()
+        yield format_between(line[position : match.start()])
+        if match[0].startswith("*"):
+            yield _mark(match)
+        elif match["name"]:
+            yield _link(match, _with_emphasis(match["name"], is_link_name=True))
+        else:
+            yield _link(match, _escaped(match[0]))
+        position = match.end()
+    yield format_between(line[position:])
+
+
+def _mark(match: re.Match[str]) -> _Mark:
+    def is_a(pattern: re.Pattern[str]) -> bool:
+        return pattern.match(match.string, match.start()) is not None
+
+    is_in_sum = is_a(TIMES_SIGN)
+    return _Mark(
+        size=len(match[0]),
+        unpaired=len(match[0]),
+        can_open=is_a(OPENING_MARK) and not is_in_sum,
+        can_close=is_a(CLOSING_MARK) and not is_in_sum,
+    )
+
+
+def _pair_marks(marks: Sequence[_Mark]) -> None:
+    """Turn the asterisks of matching marks into tags.
+
+    In `**Kom *nu***`, the last mark gives one asterisk to `*`, and then the other two to `**`.
+    """
+    open_marks: list[_Mark] = []
+    for mark in marks:
+        while open_marks and _closes(mark, open_marks[-1]):
+            opening = open_marks[-1]
+            count = min(opening.unpaired, mark.unpaired)
+            start_tag, end_tag = TAGS[count]
+            opening.start_tags = start_tag + opening.start_tags
+            opening.unpaired -= count
+            mark.end_tags += end_tag
+            mark.unpaired -= count
+            if not opening.unpaired:
+                open_marks.pop()
+        if mark.can_open and mark.unpaired:
+            open_marks = [*open_marks, mark][-MAX_OPEN_MARKS:]
+
+
+def _closes(mark: _Mark, opening: _Mark) -> bool:
+    sizes_fit = mark.size == opening.size or BOTH_STYLES in (mark.size, opening.size)
+    return mark.can_close and mark.unpaired > 0 and sizes_fit
+
+
+def _join(pieces: Sequence[Formatted | _Mark]) -> Formatted:
+    plain = "".join(piece.plain for piece in pieces)
+    return Formatted(plain, "".join(piece.html for piece in pieces))
+
+
+def _link(link: re.Match[str], name: Formatted) -> Formatted:
+    address = link["address"] or link[0]
+    shown_address = address.removeprefix("mailto:")
+    plain = name.plain if name.plain == shown_address else f"{name.plain} ({shown_address})"
+    return Formatted(plain, f'<a href="{escape(address)}">{name.html}</a>')
+
+
+def _escaped(text: str) -> Formatted:
+    return Formatted(text, str(escape(text)))
+
+
+def _words(text: str) -> Formatted:
+    """Escape a text, and make links of its `www.` and e-mail addresses."""
+    return Formatted(text, re.sub(r"\S+", _link_word, text))
+
+
+def _link_word(match: re.Match[str]) -> str:
     cooperative_yield()
-    if node.type in ("softbreak", "hardbreak"):
-        return "\n"
-    separator = "\n" if node.type in ("bullet_list", "ordered_list", "list_item") else ""
-    text_of_children = separator.join(_as_plain(child) for child in node.children)
-    text = text_of_children or node.content
-    if node.type == "heading":
-        return f"{text}\n{'-' * len(text)}"
-    if node.type == "list_item":
-        # For the item "3. Budget", `info` is "3" and `markup` is ".". A bullet has no `info`.
-        marker = f"{node.info}{node.markup} " if node.info else "- "
-        return marker + indent(text, " " * len(marker)).lstrip()
-    if node.type == "link" and node.markup != "autolink":
-        address = str(node.attrs["href"]).removeprefix("mailto:")
-        return text if text == address else f"{text} ({address})"
-    return text
+    word = match[0]
+    # `urlize` would hide a "mailto:".
+    can_link = len(word) <= MAX_LINKED_WORD_LENGTH and "mailto:" not in word
+    return urlize(word) if can_link else str(escape(word))

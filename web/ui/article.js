@@ -5,7 +5,8 @@ import { html } from "./html.js";
 /** @param {string} block */
 function show(block) {
   if (block.startsWith("# ")) return html`<h2>${block.slice(2)}</h2>`;
-  if (!block.startsWith("- ")) return html`<p class="prose">${block}</p>`;
+  // A bullet would hide the minus in a sum, as in "- 50 kr".
+  if (!block.startsWith("- ") || /^- +[\d-]/m.test(block)) return html`<p class="prose">${block}</p>`;
   return html`<ul>${block.split("\n").map((line) => html`<li>${line.slice(2)}</li>`)}</ul>`;
 }
 

@@ -11,7 +11,7 @@ const PARENTHESES = String.raw`\([^\s<>()]*\)`;
 const URL_PART = String.raw`(?:[^\s<>()"]|${PARENTHESES})`;
 /** The sentence's punctuation is no part of a bare URL. */
 const URL_END = String.raw`(?:[^\s<>()".,;:!?*'”\]]|${PARENTHESES})`;
-const NAMED_LINK = String.raw`\[([^[\]]+)\]\(((?:https?://|mailto:|tel:)${URL_PART}+)\)`;
+const NAMED_LINK = String.raw`\[([^[\]\n]+)\]\(((?:https?://|mailto:|tel:)${URL_PART}+)\)`;
 const LINK = new RegExp(`${NAMED_LINK}|https?://${URL_PART}*${URL_END}`, "gi");
 
 /**

@@ -92,9 +92,10 @@ class PreviewResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class Draft:
-    """A mailing's content. The text is Markdown with bold, italics, headings, lists and links.
+    """A mailing's content. The text can have a few kinds of Markdown.
 
-    It is not a template, so it cannot have variables.
+    They are `**bold**`, `*italics*`, `# heading`, `- item` and `[name](https://example.org)`.
+    Everything else arrives as written. It is not a template, so it cannot have variables.
     """
 
     unit: UnitCode

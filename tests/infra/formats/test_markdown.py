@@ -2,20 +2,20 @@ from unittest.mock import patch
 
 import pytest
 
-from infra.formats.markdown import MARKDOWN, MAX_LINKED_WORD_LENGTH, format_links, format_text
+from infra.formats.markdown import MAX_LINKED_WORD_LENGTH, format_links, format_text
 
 
 def test_formatting_is_readable_in_both_parts() -> None:
     plain, html = format_text(
-        "# Agenda\n**Bold** and *italic*\nnext line\n\n1. One\n   - inner\n3. Three\n\n"
+        "# Agenda\n**Bold** and *italic*\nnext line\n\n- One\n- Two\n\n"
         "[Read](https://a.example/b) or write to a@b.example"
     )
     assert plain == (
-        "Agenda\n------\n\nBold and italic\nnext line\n\n1. One\n   - inner\n3. Three\n\n"
+        "Agenda\n------\nBold and italic\nnext line\n\n- One\n- Two\n\n"
         "Read (https://a.example/b) or write to a@b.example"
     )
     assert "<h3>Agenda</h3>\n<p><strong>Bold</strong> and <em>italic</em><br>" in html
-    assert '<li value="3">Three</li>' in html
+    assert "<ul>\n<li>One</li>\n<li>Two</li>\n</ul>" in html
     assert '<a href="https://a.example/b">Read</a>' in html
     assert 'href="mailto:a@b.example"' in html
 
@@ -27,12 +27,38 @@ def test_formatting_is_readable_in_both_parts() -> None:
         "[a](javascript:alert(1)) <javascript:alert(1)>",
         "[a](data:image/png;base64,AAAA) [b](/members) [c](https://)",
         "#hashtag 2 * 3 * 4 a_b_c &amp; `x`",
+        "2*150 kr eller 3*100 kr",
+        "2 *150 kr eller 3* 100 kr",
+        "+ 50 kr för dryck",
+        "- 50 kr i rabatt",
+        "* gäller inte barn",
+        "01) Mötet öppnas",
+        r"\\kansli\_mallar\*",
+        "_ett_ __två__ för**bund**et (*) och (*) *.pdf och *.doc",
     ],
 )
 def test_other_markup_stays_text(text: str) -> None:
     plain, html = format_text(text)
     assert plain == text
     assert html.count("<") == len(["<p>", "</p>"])
+
+
+@pytest.mark.parametrize(
+    ("text", "html"),
+    [
+        ("(**Kom**), *nu*!", "(<strong>Kom</strong>), <em>nu</em>!"),
+        ("***Kom***", "<strong><em>Kom</em></strong>"),
+        ("**Kom *nu***", "<strong>Kom <em>nu</em></strong>"),
+        ("***Kom* nu**", "<strong><em>Kom</em> nu</strong>"),
+        ("**2*150 kr**", "<strong>2*150 kr</strong>"),
+        ("**[a](tel:1)**", '<strong><a href="tel:1">a</a></strong>'),
+        ("[*a* www.b.se](tel:1)", '<a href="tel:1"><em>a</em> www.b.se</a>'),
+        ("[a](tel:1'&b)", '<a href="tel:1&#39;&amp;b">a</a>'),
+        ("  indented", "\u00a0\u00a0indented"),
+    ],
+)
+def test_formatting_can_be_combined(text: str, html: str) -> None:
+    assert format_text(text).html == f"<p>{html}</p>\n"
 
 
 def test_picture_is_not_loaded() -> None:
@@ -66,10 +92,10 @@ def test_overlong_word_is_escaped_and_not_searched_for_links(extra: int, is_link
     assert "/<a" not in html
 
 
-@pytest.mark.parametrize("step", ["[", "#\n"])
+@pytest.mark.parametrize("step", ["word ", "*(", "[a](tel:1)"])
 def test_other_requests_can_run_at_each_step_of_parsing(step: str) -> None:
     with patch("infra.formats.markdown.cooperative_yield") as cooperative_yield:
-        MARKDOWN.parse(step * 50)
+        format_text.__wrapped__(step * 50)
     assert cooperative_yield.call_count >= 50
 
 

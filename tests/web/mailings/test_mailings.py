@@ -95,13 +95,11 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     text.fill("Kom ")
     text.select_text()
     page.get_by_role("button", name="Fet").click()
-    text.fill(text.input_value() + "<i>nu</i>\n\n3. [Läs](https://a.example/?b=1&c=2)")
+    text.fill(text.input_value() + "<i>nu</i>\n\n- [Läs](https://a.example/?b=1&c=2)")
     page.get_by_role("button", name="Förhandsvisa").click()
     expect(page.locator("dialog strong")).to_have_text("Kom")
     expect(page.locator("dialog p")).to_have_text("Kom <i>nu</i>")
-    expect(page.locator("dialog li[value='3'] a")).to_have_attribute(
-        "href", "https://a.example/?b=1&c=2"
-    )
+    expect(page.locator("dialog li a")).to_have_attribute("href", "https://a.example/?b=1&c=2")
     page.get_by_role("button", name="Stäng").click()
 
     attach(page, "Stor.pdf", bytes(5_000_001))

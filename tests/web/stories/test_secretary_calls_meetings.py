@@ -63,7 +63,7 @@ def print_letters(page: Page) -> None:
     )
     for text in (
         "Kallelse: Årsmöte i Grästorp",
-        "Vi bjuder på tårta.",
+        "Vi bjuder på tårta. Läs motionerna (https://example.org/a).",
         "Var: Folkets hus",
         CONTACT,
     ):
@@ -105,7 +105,8 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
 
     plan(page, "Årsmöte", "Årsmöte i Grästorp")
     press(page, "Bjud in")
-    page.get_by_role("dialog").locator("textarea").fill("Vi bjuder på **tårta**.")
+    text = "Vi bjuder på **tårta**. Läs [motionerna](https://example.org/a)."
+    page.get_by_role("dialog").locator("textarea").fill(text)
     invite(page, "3 medlemmar får mejlet")
     expect(page.get_by_text("4 nåddes inte")).to_be_visible()
     expect(page.locator("tbody th")).to_have_text(["Ada Berg", "Bo Berg", "Cia Ceder", "Dan Ek"])

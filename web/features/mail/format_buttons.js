@@ -18,7 +18,7 @@ const FORMATS = [
 ];
 
 /**
- * Marks each line of the text. Spaces stay outside, as in " **word** ", because Markdown ignores "** word **".
+ * Marks each line of the text. Spaces stay outside, as in " **word** ", because the server ignores "** word **".
  * @type {(text: string, format: Format) => string}
  */
 const markLines = (text, { before, after }) => text.replace(/\S(.*\S)?/g, (line) => before + line + after);
@@ -35,19 +35,35 @@ function formatLines(area, format) {
 }
 
 /**
+ * Widens the selection to whole words, because a mark inside a word formats nothing.
+ * @param {HTMLTextAreaElement} area
+ */
+function selectWholeWords(area) {
+  const isInWord = (/** @type {number} */ index) => /^[\p{L}\p{N}]{2}$/u.test(area.value.slice(index - 1, index + 1));
+  let { selectionStart: start, selectionEnd: end } = area;
+  while (isInWord(start)) start -= 1;
+  while (isInWord(end)) end += 1;
+  area.setSelectionRange(start, end);
+}
+
+/**
  * Puts marks around the selected text, or around a sample word if none is selected. It then selects what the writer
  * must replace: the sample word, or else a link's "https://".
  * @type {(area: HTMLTextAreaElement, format: Format) => void}
  */
 function formatWords(area, format) {
+  selectWholeWords(area);
   const { value, selectionStart: start, selectionEnd: end } = area;
   const selected = value.slice(start, end);
   const usesSample = !selected.trim();
   const text = usesSample ? t("mailings.format.sample") : selected;
+  // A sample word must not become part of the word before or after it.
+  const spaceBefore = usesSample && /[^\s(]/.test(value[start - 1] ?? "") ? " " : "";
+  const spaceAfter = usesSample && /[\p{L}\p{N}]/u.test(value[end] ?? "") ? " " : "";
   const marked = markLines(text, format);
-  area.setRangeText(marked, start, end, "end");
+  area.setRangeText(spaceBefore + marked + spaceAfter, start, end, "end");
   if (usesSample) {
-    const sampleStart = start + format.before.length;
+    const sampleStart = start + spaceBefore.length + format.before.length;
     area.setSelectionRange(sampleStart, sampleStart + text.length);
   } else if (format.name === "link") {
     area.setSelectionRange(start + marked.lastIndexOf("(") + 1, start + marked.lastIndexOf(")"));

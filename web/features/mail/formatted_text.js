@@ -3,7 +3,7 @@
 import { lookUp } from "../../api/client.js";
 import { formatNumber } from "../../texts/formats.js";
 
-const TAG = /^<(\/?)(p|h3|h4|ul|ol|li|strong|em|a|br)\b/;
+const TAG = /^<(\/?)(p|h3|h4|ul|li|strong|em|a|br)\b/;
 /** @type {Record<string, string>} */
 const ENTITIES = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#34;": '"', "&#39;": "'" };
 
@@ -16,8 +16,8 @@ const decode = (text) => text.replace(/&#?\w+;/g, (entity) => ENTITIES[entity] ?
  */
 function createElement(name, tag) {
   const element = document.createElement(name);
-  const [, attribute, value = ""] = tag.match(/ (href|value)="([^"]*)"/) ?? [];
-  if (attribute) element.setAttribute(attribute, decode(value));
+  const [, address] = tag.match(/ href="([^"]*)"/) ?? [];
+  if (address) element.setAttribute("href", decode(address));
   if (name === "a") Object.assign(element, { target: "_blank", rel: "noreferrer" });
   return element;
 }
@@ -28,6 +28,23 @@ function createElement(name, tag) {
  */
 export const formattedText = async (text) =>
   elementsOf((await lookUp("/mail/mailings/preview", { body: { text } })).html);
+
+/**
+ * Returns the text for paper, where a named link reads `the report (https://example.org)`.
+ * @param {string} text
+ */
+export async function printedText(text) {
+  const root = await formattedText(text);
+  for (const link of root.querySelectorAll("a")) {
+    const address = link.getAttribute("href")?.replace(/^(mailto|tel):/i, "") ?? "";
+    const isSpeltOut = [address, address.replace(/^https?:\/\//i, "")].includes(link.textContent ?? "");
+    if (!isSpeltOut)
+      link.after(
+        Object.assign(document.createElement("span"), { className: "anywhere", textContent: ` (${address})` }),
+      );
+  }
+  return root;
+}
 
 /**
  * Pages may not parse markup, so this builds the few elements that mail's HTML can have.

@@ -14,7 +14,7 @@
 /** @import { Mailing } from "./results.js" */
 import { get } from "../../api/client.js";
 import { fetchContactAddress } from "../../features/mail/contact_address.js";
-import { formattedText } from "../../features/mail/formatted_text.js";
+import { printedText } from "../../features/mail/formatted_text.js";
 import { addressLines } from "../../features/members/postal_address.js";
 import { formatDate } from "../../texts/formats.js";
 import { programme, publicPaths } from "../../texts/programme.js";
@@ -57,7 +57,7 @@ const [LETTER_LANGUAGE] = programme.languages;
  * @returns {Promise<Printout>}
  */
 async function fetchPrintout(mailing) {
-  const text = mailing.text ? await formattedText(mailing.text) : null;
+  const text = mailing.text ? await printedText(mailing.text) : null;
   const contact = await fetchContactAddress(mailing.unit);
   // The server logs the export with this purpose.
   const purpose = storedText("purpose.letters");

@@ -37,6 +37,23 @@ def test_workplace_name_must_be_unique(session: Session) -> None:
         make_workplace(session, "Hamnen", "0180")
 
 
+@pytest.mark.parametrize("name", ["östra Sjukhuset", "Östra  sjukhuset ", "O\u0308stra sjukhuset"])
+def test_capitals_and_spaces_make_no_other_workplace(session: Session, name: str) -> None:
+    make_workplace(session, "Östra sjukhuset")
+
+    with pytest.raises(Conflict, match="has a workplace of that name"):
+        make_workplace(session, name)
+
+
+def test_capitals_of_a_workplace_can_be_corrected(session: Session) -> None:
+    make_workplace(session, "hamnen")
+    workplace = session.scalars(select(Workplace)).one()
+
+    rename_workplace(session, load_tree(session), workplace, "Hamnen")
+
+    assert workplace.name == "Hamnen"
+
+
 @pytest.mark.parametrize("unit", ["nowhere", "ssu", "0181"])
 def test_workplace_in_invalid_unit_is_rejected(session: Session, unit: str) -> None:
     with pytest.raises(Invalid) as refused:

@@ -1,5 +1,6 @@
 """The workplaces that the party visits. Conversation reports and activities use their names."""
 
+import unicodedata
 from datetime import date
 from uuid import UUID
 
@@ -29,7 +30,7 @@ from services.campaign.conversations.workplaces.schemas import (
 
 
 class Workplace(Replayable):
-    """A workplace on the party's list. Names are unique."""
+    """A workplace on the party's list. Names are unique, whatever their capitals and spaces."""
 
     __tablename__ = "workplace"
     __table_args__ = (UniqueConstraint("name"),)
@@ -42,7 +43,7 @@ class Workplace(Replayable):
 def add_workplace(session: Session, tree: Tree, request: WorkplaceRequest) -> Created[Workplace]:
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
-        check_name_is_free(session, request.name)
+        check_name_is_free(session, request.name, request.id)
 
     return create_one(
         session,
@@ -52,13 +53,21 @@ def add_workplace(session: Session, tree: Tree, request: WorkplaceRequest) -> Cr
     )
 
 
-def check_name_is_free(session: Session, name: str) -> None:
-    if unit := session.scalar(select(Workplace.unit).where(Workplace.name == name)):
-        raise Conflict(
-            "workplace_name_in_use",
-            f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
-            "your reports. Otherwise add the town to the name.",
-        )
+def check_name_is_free(session: Session, name: str, own_id: UUID) -> None:
+    # The names are compared here, because SQLite knows the case of only a to z.
+    wanted = _comparable(name)
+    others = select(Workplace.unit, Workplace.name).where(Workplace.id != own_id)
+    for unit, other_name in session.execute(others).all():
+        if _comparable(other_name) == wanted:
+            raise Conflict(
+                "workplace_name_in_use",
+                f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
+                "your reports. Otherwise add the town to the name.",
+            )
+
+
+def _comparable(name: str) -> list[str]:
+    return unicodedata.normalize("NFKC", name).casefold().split()
 
 
 def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Workplace]:
@@ -87,7 +96,7 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
     """Rename a locked workplace, and update the conversation reports and activities naming it."""
     if name == workplace.name:
         return
-    check_name_is_free(session, name)
+    check_name_is_free(session, name, workplace.id)
     session.execute(update(Conversation).filter_by(workplace=workplace.name).values(workplace=name))
     activities = update(Activity).where(_held_at_condition(tree, workplace))
     version = next_version_in_sql(session, Activity.version)

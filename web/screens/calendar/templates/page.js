@@ -15,30 +15,18 @@ import { Table } from "../../../ui/table.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
+import { wordForKind } from "./kind_words.js";
 import { addTemplate } from "./material.js";
 
-/**
- * Returns the identifier for a new kind of activity: `sprakkafe` for "Språkkafé". The server allows only a to z and "_"
- * in it. So "Steg 1" and "Steg 2" both give `steg`, and the form then asks for another name for the second.
- * @param {string} label
- */
-const slugOf = (label) =>
-  (
-    label
-      .toLowerCase()
-      .normalize("NFD")
-      .replace(/\p{M}/gu, "")
-      .match(/[a-z]+/g) ?? []
-  ).join("_");
-
 function addKind() {
-  const options = { ...limits.ActivityKindRequest.word, apiNames: ["word"], hint: t("activities.kind_about") };
+  const options = { ...limits.ActivityKindRequest.label, apiNames: ["word"], hint: t("activities.kind_about") };
   return openFormDialog({
     title: t("activities.new_kind"),
     fields: (fields) => fields.input("label", t("activities.template.name"), options),
     async save(values) {
       const label = values.text("label");
-      await post("/campaign/activity-kinds", { body: { word: slugOf(label), label } });
+      const word = wordForKind(label, await getAll("/campaign/activity-kinds", {}));
+      await post("/campaign/activity-kinds", { body: { word, label } });
       return { successMessage: t("activities.kind_added") };
     },
   });

@@ -65,6 +65,7 @@ nav:
               - rules/consultations.md
               - rules/training.md
               - rules/mail.md
+              - rules/texts.md
               - rules/targets.md
               - rules/to-do-list.md
               - rules/daily-limits.md

@@ -12,7 +12,9 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, validate
 
+from infra.core.errors import FaultyPart
 from infra.core.ids import new_id
+from infra.validation.faulty_parts import part_error
 
 CODE = re.compile(r"^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?\Z")
 CODE_PATTERN = CODE.pattern.replace(r"\Z", "$")
@@ -31,12 +33,13 @@ HEX_ID = re.compile(
 UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
 
 MAX_LINE_LENGTH = 200
-# Matches control characters and anything that a program might treat as a line break.
+# Anything that a program might treat as a line break, other than LF and CRLF. Word's is \v.
+OTHER_LINE_BREAK = re.compile("\r(?!\n)|[\v\f\x85\u2028\u2029]")
+LINE_BREAK = re.compile(f"\n|{OTHER_LINE_BREAK.pattern}")
+# Matches control characters and line breaks.
 NOT_IN_A_LINE = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
-# Like NOT_IN_A_LINE, but allows tabs, LF and CRLF.
-NOT_IN_A_TEXT = re.compile(
-    "\r(?!\n)|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]"
-)
+# Matches control characters, except tabs, LF and CR.
+NOT_IN_A_TEXT = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
 # These can make a name read backwards. Joiners are not included, since Persian spelling needs them.
 DIRECTION_MARKS = re.compile("[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]")
 
@@ -53,11 +56,19 @@ def _is_blank(text: str) -> bool:
     return all(map(_is_invisible, set(text)))
 
 
+def _refuse_characters(refused: re.Pattern[str], text: str) -> None:
+    if match := refused.search(text):
+        is_line_break = LINE_BREAK.match(match[0])
+        found = FaultyPart("line_break" if is_line_break else "control_character", *match.span())
+        raise part_error(text, found)
+
+
 class Text(fields.String):
     """A string with a minimum and a maximum length.
 
-    Line breaks are allowed only if the maximum length is over 200. Shorter texts, such as names,
-    lose their invisible direction characters.
+    Line breaks are allowed only if the maximum length is over 200, and unusual ones become LF.
+    Shorter texts, such as names, lose their invisible direction characters. In them, a tab or
+    Word's line break becomes a space, because a browser lets both be pasted into a one-line field.
     """
 
     def __init__(
@@ -70,13 +81,13 @@ class Text(fields.String):
         text = super()._deserialize(value, attr, data, **kwargs)
         if _is_blank(text):
             raise ValidationError("Is blank. Write something or leave the field out.")
-        if self._is_line and NOT_IN_A_LINE.search(text):
-            raise ValidationError("Contains a line break or a control character. Remove it.")
-        if not self._is_line and NOT_IN_A_TEXT.search(text):
-            raise ValidationError("Contains a control character. Remove it.")
-        if self._is_line and not text.isascii():
-            return DIRECTION_MARKS.sub("", text)
-        return text
+        if not self._is_line:
+            text = OTHER_LINE_BREAK.sub("\n", text)
+            _refuse_characters(NOT_IN_A_TEXT, text)
+            return text
+        text = text.replace("\v", " ").replace("\t", " ")
+        _refuse_characters(NOT_IN_A_LINE, text)
+        return text if text.isascii() else DIRECTION_MARKS.sub("", text)
 
 
 class ChoiceField(fields.String):

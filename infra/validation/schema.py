@@ -233,7 +233,7 @@ def _flatten(messages: Any, prefix: str) -> Iterator[tuple[str, list[str]]]:
                 yield from _flatten(value, dotted_name)
     else:
         texts = messages if isinstance(messages, list) else [messages]
-        yield prefix or "body", [str(text) for text in texts]
+        yield prefix or "body", [text if isinstance(text, str) else str(text) for text in texts]
 
 
 def dump(cls: type[Any], source: object) -> dict[str, Any]:

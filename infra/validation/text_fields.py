@@ -1,13 +1,17 @@
-"""Marshmallow fields for texts that have to match a pattern."""
+"""Marshmallow fields for texts that have to match a pattern, or to be free of contact details."""
 
+import re
 from collections.abc import Callable
 from typing import Any
 
 from marshmallow import validate
 
+from infra.core.errors import FaultyPart
+from infra.localisation.country.times_and_dates import hide_times_and_dates
+from infra.validation.faulty_parts import part_error
 from infra.validation.fields import Text
 
-LABEL = r"(?:[^\d@]*\d){0,4}[^\d@]*\Z"
+LONG_NUMBER = re.compile(r"\d(?:[ ()./\u2013-]{0,3}\d){5,}")
 
 
 class PatternText(Text):
@@ -30,8 +34,17 @@ class PatternText(Text):
         return super()._deserialize(cleaned, attr, data, **kwargs)
 
 
-class Label(PatternText):
-    """A short text with no `@` and at most four digits, to keep out contact details."""
+def check_no_contact_details(text: str, long_number: re.Pattern[str] = LONG_NUMBER) -> None:
+    """Refuse an `@`, and a number of six digits or more that is not a time or a date."""
+    if at_sign := re.search("@", text):
+        raise part_error(text, FaultyPart("at_sign", *at_sign.span()))
+    if number := long_number.search(hide_times_and_dates(text)):
+        raise part_error(text, FaultyPart("long_number", *number.span()))
+
+
+class Label(Text):
+    """A short text with no `@` and no long number, to keep out contact details."""
 
     def __init__(self, max_length: int = 80, **kwargs: Any) -> None:
-        super().__init__(LABEL, "Leave out @, and use four digits at most.", max_length, **kwargs)
+        super().__init__(max_length=max_length, **kwargs)
+        self.validators.append(check_no_contact_details)

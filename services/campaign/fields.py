@@ -3,10 +3,11 @@
 from datetime import date, datetime
 from typing import Annotated, Any
 
-from marshmallow import ValidationError, validate
+from marshmallow import validate
 
 from infra.localisation.clock import TIME_ZONE
 from infra.localisation.country.contact_detection import find_contact_details
+from infra.validation.faulty_parts import part_error
 from infra.validation.fields import Text
 
 FIRST_DAY = date(2015, 1, 1)
@@ -29,9 +30,8 @@ class ImpersonalText(Text):
 
 
 def _check_impersonal(text: str) -> None:
-    contact_detail = find_contact_details(text)
-    if contact_detail is not None:
-        raise ValidationError(f"Contains {contact_detail}. Remove it: campaign stores none.")
+    if found := find_contact_details(text):
+        raise part_error(text, found)
 
 
 class TopicWord(Text):

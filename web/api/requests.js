@@ -26,6 +26,7 @@ const STORED_LANGUAGE = programme.languages[0];
  * @property {ErrorCode} type The cause, such as "not_found".
  * @property {number} status
  * @property {string} [title]
+ * @property {Record<string, {reason: string, start: number, end: number}>} [parts] Where each refused text is at fault.
  * @property {string} [detail]
  * @property {Record<string, string[]>} [errors] English messages, by the name of the invalid field.
  */
@@ -39,16 +40,37 @@ export class ApiError extends Error {
    * @param {string} path
    * @param {Problem} problem
    * @param {string | null} requestId
+   * @param {string | null} [sentJson] The request's body.
    */
-  constructor(path, { type, status: _, title, detail, errors = {}, ...more }, requestId) {
+  constructor(path, { type, status: _, title, detail, errors = {}, parts = {}, ...more }, requestId, sentJson = null) {
     super(detail ?? title);
     this.path = path;
     this.code = type;
     this.errors = errors;
+    this.quotes = quoteParts(parts, sentJson);
     /** @type {Record<string, unknown>} */
     this.more = more;
     this.requestId = requestId;
   }
+}
+
+/**
+ * Returns the part of each refused text that is at fault, by the API's name for the text, such as `seats.2.title`. The
+ * server says only where the part is, because an error must hold no personal data.
+ * @param {NonNullable<Problem["parts"]>} parts
+ * @param {string | null} sentJson
+ */
+function quoteParts(parts, sentJson) {
+  /** @type {Map<string, {reason: string, quote: string}>} */
+  const quotes = new Map();
+  for (const [name, { reason, start, end }] of Object.entries(parts)) {
+    const text = name.split(".").reduce((value, key) => value?.[key], JSON.parse(sentJson ?? "null"));
+    if (typeof text !== "string") continue;
+    // The server counts characters, whereas a string's `slice` counts an emoji as two.
+    const part = [...text].slice(start, end).join("");
+    quotes.set(name, { reason, quote: part.replace(/\s/g, " ").replace(/\p{Cc}/gu, "\ufffd") });
+  }
+  return quotes;
 }
 
 /** The service did not respond, is busy, or crashed on this request. `seconds` is the wait that it asks for. */
@@ -107,7 +129,7 @@ async function fetchOrFail(path, json, headers, options) {
     const waitSeconds = Number(response.headers.get("Retry-After"));
     throw new ServiceUnavailableError(waitSeconds, isRateLimited, isProblemDocument && response.status === 500);
   }
-  throw new ApiError(path, problem, response.headers.get("X-Request-Id"));
+  throw new ApiError(path, problem, response.headers.get("X-Request-Id"), json);
 }
 
 /** @returns {never} */

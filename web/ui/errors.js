@@ -27,6 +27,17 @@ const describeLimit = ({ seconds }) =>
   t(seconds < LONG_WAIT_SECONDS ? "refusal.too_many_requests" : "error.daily_limit");
 
 /**
+ * Quotes the part of a refused text that is at fault, and says why. Returns undefined for any other kind of refusal.
+ * @param {ApiError} error
+ * @param {string} [name] The API's name for the text. By default, it is the first one that was refused.
+ */
+export function describeFaultyPart(error, name = Object.keys(error.errors)[0] ?? "") {
+  const part = error.quotes.get(name);
+  const key = `faulty_part.${part?.reason}`;
+  return part && isTextKey(key) ? t(key, { quote: part.quote }) : undefined;
+}
+
+/**
  * Returns what a failed read means for the user. A fault in the page is also reported to the console.
  * @param {unknown} error
  */
@@ -42,6 +53,8 @@ export function describeError(error) {
     return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
   const key = `refusal.${error.code}`;
   if (error.code !== "invalid" && isTextKey(key)) return t(key);
+  const aboutPart = describeFaultyPart(error);
+  if (aboutPart) return aboutPart;
   // Only the English sentence says which value is invalid, or what a code means that is newer than this page.
   const detail = Object.values(error.errors).flat().join(" ") || error.message;
   return html`${t(isTextKey(key) ? key : "error.refused")}

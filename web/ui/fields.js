@@ -3,7 +3,7 @@
 import { t } from "../texts/common/index.js";
 /** @import { Content } from "../types.js" */
 import { formatDay } from "../texts/formats.js";
-import { ValidationError } from "./errors.js";
+import { describeFaultyPart, ValidationError } from "./errors.js";
 import { FormState } from "./form_state.js";
 import { html, live, noChange, nothing, repeat } from "./html.js";
 import { rerender } from "./render.js";
@@ -14,7 +14,8 @@ import { rerender } from "./render.js";
  * @typedef {object} FieldOptions
  * @property {boolean} [isOptional] A field is required unless this is set, or it consists of checkboxes.
  * @property {Content} [hint]
- * @property {string} [errorMessage] The sentence to show when the API rejects the field. It gives the remedy.
+ * @property {string} [errorMessage] The sentence to show when the API rejects the field. It gives the remedy. If the
+ *   API names a part of the text as the fault, that part is quoted instead.
  * @property {string[]} [apiNames] The API's names for the field, where they are not the field's own.
  */
 /** @typedef {{value: string, label: Content, hint?: Content}} Choice */
@@ -154,16 +155,16 @@ export class Fields {
   /**
    * Shows the API's errors at their fields, so that `seats.2.title` goes to `seats`.
    * Returns whether there are errors, and all of them found a field.
-   * @param {Record<string, string[]>} errors
+   * @param {import("../api/requests.js").ApiError} error
    */
-  setApiErrors(errors) {
-    const entries = Object.entries(errors);
+  setApiErrors(error) {
+    const entries = Object.entries(error.errors);
     let placedCount = 0;
     for (const [path, messages] of entries) {
       const name = this.#fieldNameFor(path);
       if (!name) continue;
       const fallback = html`${t("form.invalid")} <span lang="en">${messages.join(" ")}</span>`;
-      this.errors.set(name, this.declared.get(name)?.errorMessage ?? fallback);
+      this.errors.set(name, describeFaultyPart(error, path) ?? this.declared.get(name)?.errorMessage ?? fallback);
       placedCount += 1;
     }
     return placedCount > 0 && placedCount === entries.length;

@@ -185,7 +185,7 @@ export class Form {
     if (!(error instanceof ApiError)) return describeFailedChange(error);
     const explanation = this.options.formatError?.(error);
     if (error.code === "invalid" && !explanation) {
-      const isPlaced = this.#fields.setApiErrors(error.errors);
+      const isPlaced = this.#fields.setApiErrors(error);
       if (isPlaced) return null;
     }
     return explanation ?? describeFailedChange(error);

@@ -63,6 +63,20 @@ PROBLEM = {
             "description": "The messages for each wrong field.",
             "additionalProperties": {"type": "array", "items": {"type": "string"}},
         },
+        "parts": {
+            "type": "object",
+            "description": "For each refused text, why it was refused, and the part at fault. "
+            "`start` and `end` count Unicode characters from 0, and `end` is exclusive.",
+            "additionalProperties": {
+                "type": "object",
+                "properties": {
+                    "reason": {"type": "string"},
+                    "start": {"type": "integer"},
+                    "end": {"type": "integer"},
+                },
+                "required": ["reason", "start", "end"],
+            },
+        },
     },
     "required": ["type", "title", "status"],
 }

@@ -12,11 +12,14 @@ from typing import Annotated, Any
 from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
 
+from infra.core.errors import FaultyPart, PartReason
 from infra.domain.mailed_codes import clean_address
 from infra.localisation.country.countries import COUNTRIES, HOME_COUNTRY
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
 from infra.localisation.country.phones import normalise_phone
+from infra.localisation.country.times_and_dates import hide_times_and_dates
 from infra.programme.current import PROGRAMME
+from infra.validation.faulty_parts import part_error
 from infra.validation.fields import ChoiceField, Text, check_distinct
 from infra.validation.text_fields import PatternText
 from services.membership.member_details.postal_codes import normalise_postal_code
@@ -179,15 +182,14 @@ VocabularyWords = Annotated[
 """A list of interests or competences. Outdated names are replaced by current ones on load."""
 
 
-CONTACT_DETAILS = re.compile(
-    r"@"  # anna@example.org
-    r"|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}"  # +46 70 123 45 67, 070-123 45 67
-    r"|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"  # 19980503-1234, 9805031234
-)
-"""Matches an e-mail address, a telephone number or a personal number."""
-
-
-DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")
+CONTACT_DETAILS: dict[PartReason, re.Pattern[str]] = {
+    "at_sign": re.compile("@"),
+    # 19980503-1234, 9805031234
+    "long_number": re.compile(r"(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"),
+    # +46 70 123 45 67, 070-123 45 67
+    "telephone_number": re.compile(r"(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6,}"),
+}
+"""What could be an e-mail address, a personal number or a telephone number."""
 
 
 class Note(Text):
@@ -195,7 +197,8 @@ class Note(Text):
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
-        # Remove dates first, because "2026-05-03 18.30" would look like a telephone number.
-        if CONTACT_DETAILS.search(DATE.sub("", text)):
-            raise ValidationError("Leave out e-mail addresses, telephone and personal numbers.")
+        searched = hide_times_and_dates(text)
+        for reason, pattern in CONTACT_DETAILS.items():
+            if match := pattern.search(searched):
+                raise part_error(text, FaultyPart(reason, *match.span()))
         return text

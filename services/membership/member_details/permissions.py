@@ -5,9 +5,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Annotated
 
-from marshmallow import ValidationError
-
 from infra.validation.fields import Text
+from infra.validation.text_fields import check_no_contact_details
 
 PERSONAL_SCOPE = "membership:personal"
 CONTACTS_SCOPE = "membership:contacts"
@@ -31,7 +30,8 @@ RequireUnit = Callable[[str], None]
 """A function that raises Forbidden unless the caller has access to a unit."""
 
 
-CONTACT_DETAILS = re.compile(r"@|\d(?:[ ()./-]?\d){5}")
+LONG_NUMBER = re.compile(r"\d(?:[ ()./-]?\d){5,}")
+"""Looser than a label's rule, because programs send purposes such as "export 1280 (2026)"."""
 
 
 def allow_all_units(_: str) -> bool:
@@ -39,9 +39,8 @@ def allow_all_units(_: str) -> bool:
     return True
 
 
-def check_no_contact_details(text: str) -> None:
-    if CONTACT_DETAILS.search(text):
-        raise ValidationError("Leave out e-mail addresses and numbers of six digits or more.")
+def _check_purpose(text: str) -> None:
+    check_no_contact_details(text, LONG_NUMBER)
 
 
 Purpose = Annotated[
@@ -50,7 +49,7 @@ Purpose = Annotated[
         data_key="X-Purpose",
         metadata={"description": "Why you read personal data. It is stored in the access log."},
     ),
-    check_no_contact_details,
+    _check_purpose,
 ]
 """The caller's reason for reading personal data.
 

@@ -7,22 +7,37 @@ from infra.validation.fields import Text
 
 LINE = Text()
 LINES = Text(max_length=1000)
-NEVER = ["\x00", "\x07", "\v", "\f", "\x1b", "\x7f", "\x85", "\u2028", "\u2029", "\ud800", "a\rb"]
+CONTROL_CHARACTERS = ["\x00", "\x07", "\x1b", "\x7f", "\ud800"]
+UNUSUAL_LINE_BREAKS = ["\r", "\f", "\x85", "\u2028", "\u2029"]
 
 
-@pytest.mark.parametrize("end", [*NEVER, "\t", "\n", "\r\n"])
-def test_single_line_text_rejects_line_breaks_and_control_characters(end: str) -> None:
+@pytest.mark.parametrize("end", [*UNUSUAL_LINE_BREAKS, "\n", "\r\n"])
+def test_single_line_text_rejects_line_breaks(end: str) -> None:
     assert LINE.deserialize("Öppet möte 🌹") == "Öppet möte 🌹"
     with pytest.raises(ValidationError, match="line break"):
         LINE.deserialize(f"Öppet{end}möte")
 
 
-def test_multiline_text_rejects_control_characters_except_newline_and_tab() -> None:
+@pytest.mark.parametrize("pasted", ["\t", "\v"])
+def test_single_line_text_takes_a_tab_or_words_line_break_as_a_space(pasted: str) -> None:
+    assert LINE.deserialize(f"Öppet{pasted}möte") == "Öppet möte"
+
+
+@pytest.mark.parametrize("field", [LINE, LINES])
+@pytest.mark.parametrize("character", CONTROL_CHARACTERS)
+def test_control_character_is_rejected(field: Text, character: str) -> None:
+    with pytest.raises(ValidationError, match="control character"):
+        field.deserialize(f"Ett{character}två")
+
+
+def test_multiline_text_keeps_newlines_and_tabs() -> None:
     text = "Ett\r\nTvå\n\tTre"
     assert LINES.deserialize(text) == text
-    for character in NEVER:
-        with pytest.raises(ValidationError, match="control character"):
-            LINES.deserialize(f"Ett{character}två")
+
+
+@pytest.mark.parametrize("end", [*UNUSUAL_LINE_BREAKS, "\v"])
+def test_multiline_text_takes_any_line_break(end: str) -> None:
+    assert LINES.deserialize(f"Ett{end}två") == "Ett\ntvå"
 
 
 @pytest.mark.parametrize("text", [" ", "\u200b", "\ufeff \u00ad"])

@@ -34,7 +34,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     dialog.get_by_label("Vad ska göras?").fill("Ordna filmkväll")
     dialog.get_by_label("Beskrivning").fill("Ring 070-174 06 05")
     click(dialog, "Spara")
-    expect(dialog).to_contain_text("Skriv utan telefonnummer")
+    expect(dialog).to_contain_text("”070-174 06 05” ser ut som ett telefonnummer")
     dialog.get_by_label("Beskrivning").fill("En kväll i mars.")
     click(dialog, "Spara")
     choose_more(row_of(page, "Lediga", "En kväll i mars."), "Ändra")

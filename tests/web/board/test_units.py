@@ -37,7 +37,7 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
 
     page.get_by_role("button", name="Ny överenskommelse").click()
     agree("Ring 070-174 06 12")
-    expect(page.get_by_role("alert")).to_contain_text("Skriv utan telefonnummer")
+    expect(page.get_by_role("alert")).to_contain_text("”070-174 06 12” ser ut som ett")
     agree("Fel enhet")
     page.get_by_role("button", name="Ångra").click()
     expect(page.get_by_text("Inga överenskommelser än")).to_be_visible()

@@ -188,7 +188,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     page.get_by_role("textbox", name="Första sysslan").fill("Ring 070-174 06 05")
     press_last(page, "Spara")
-    expect(page.get_by_text("utan telefonnummer").last).to_be_visible()
+    expect(page.get_by_text("”070-174 06 05” kan vara ett telefonnummer").last).to_be_visible()
     check_accessibility(page)
     page.get_by_role("textbox", name="Första sysslan").fill("Koka kaffe")
     press_last(page, "Spara")

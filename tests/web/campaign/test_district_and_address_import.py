@@ -177,7 +177,7 @@ def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: Sys
     for text, problem in (
         ("Ågatan 1\nÅgatan 2; 3; 1 2", "Rad 2 går inte att läsa"),
         ("Ågatan 1\n\någatan 1", "rad 3 står redan"),
-        ("Ring 070-174 06 05; 1; 1\nÅgatan 2; 3; 2", "Rad 1: Skriv det utan telefonnummer"),
+        ("Ring 070-174 06 05; 1; 1\nÅgatan 2; 3; 2", "Rad 1: ”070-174 06 05” ser ut som ett"),
         ("Storgatan 6-8\nVillavägen 4-10", "2 rader ser ut som flera dörrar"),
     ):
         dialog.get_by_label("Adresser, en per rad").fill(text)

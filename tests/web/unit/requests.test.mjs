@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readAll, renewToken, ServiceUnavailableError, send } from "../../../web/api/requests.js";
+import { newId, randomId, readAll, renewToken, ServiceUnavailableError, send } from "../../../web/api/requests.js";
 
 const respondWith = (context, body, options) =>
   context.mock.method(globalThis, "fetch", async () => new Response(JSON.stringify(body), options));
@@ -62,4 +62,11 @@ test("identical reads share a request, but not across a change or a wait", async
   setImmediate(answer);
   const numbers = (await Promise.all([...before, after, later])).map(({ number }) => number);
   assert.deepEqual(numbers, [1, 1, 2, 3]);
+});
+
+test("new ids sort in the order in which they were made, and random ones have no time", () => {
+  const ids = Array.from({ length: 100 }, newId);
+  assert.deepEqual([...ids].sort(), ids);
+  for (const id of ids) assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
+  assert.equal(randomId()[14], "4");
 });

@@ -6,8 +6,6 @@
  *
  *     conference    the party's conference, which only the top unit (`programme.root`) can plan
  *     board_only    a board meeting, which only that unit's board can plan and attend
- *
- * The server rejects a text that contains contact details or an identity number. "activities.impersonal" says so.
  */
 
 /** @import { Content } from "../../types.js" */
@@ -67,7 +65,7 @@ export const renderKindField = (fields, initialKind, unitCode) =>
  * @param {{kindField?: Content, repeatFields?: Content}} onlyWhenNew Rendered fields, to be placed among the others.
  */
 export function renderActivityFields(fields, initial, times, { kindField, repeatFields } = {}) {
-  const titleOptions = { value: initial.title, errorMessage: t("activities.impersonal") };
+  const titleOptions = { value: initial.title };
   const capacityOptions = { type: "number", isOptional: true, value: initial.capacity };
   return html`
     ${fields.input("title", t("activities.what"), titleOptions)}${kindField}
@@ -111,7 +109,6 @@ function renderDescriptionField(fields, { kind, description }) {
     isOptional: Boolean(standardDescription),
     hint: standardDescription ? t("activities.description_hint", { about: standardDescription }) : undefined,
     rows: 2,
-    errorMessage: t("activities.impersonal"),
   });
 }
 
@@ -127,7 +124,7 @@ function renderPlaceFields(fields, initial) {
   // A remote activity has no place either, but it has a saved link, and needs a place in order to become physical.
   const wasSavedWithoutPlace = Boolean(initial.id) && !initial.place && !initial.link;
   const isOptional = wasSavedWithoutPlace && mode === "physical";
-  const placeOptions = { value: initial.place, isOptional, errorMessage: t("activities.impersonal") };
+  const placeOptions = { value: initial.place, isOptional };
   const linkOptions = { value: initial.link, errorMessage: t("activities.invalid_link") };
   return html`
     <div class="columns">
@@ -147,7 +144,7 @@ function renderAudienceFields(fields, { kind, board_only, open, closed_reason })
   // A saved board meeting has its own `board_only` flag, which stays even if the programme changes the kind's rules.
   if (hasRule(kind, "board_only") || board_only) return html`<p class="soft">${t("activities.for_board")}</p>`;
   if (isForMembers(kind)) return html`<p class="soft">${t("activities.for_members")}</p>`;
-  const reasonOptions = { value: closed_reason, errorMessage: t("activities.impersonal") };
+  const reasonOptions = { value: closed_reason };
   return html`
     ${fields.checkbox("open", t("activities.open"), { value: open ?? true })}
     ${fields.values.isChecked("open") ? nothing : fields.input("closed_reason", t("activities.why_closed"), reasonOptions)}`;

@@ -77,7 +77,6 @@ function createWelcomeFields(person) {
     ...limits.NotedTask.title,
     isOptional: true,
     hint: t("calls.task_hint"),
-    errorMessage: t("calls.task_invalid"),
     apiNames: ["task.title"],
   };
   return (fields) => html`

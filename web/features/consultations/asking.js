@@ -6,9 +6,6 @@
  * - With "options", each member picks one answer. The officer types the options here, and the consultation opens at once.
  * - With "statements", such as "Buses should run until midnight", each member agrees or disagrees with each. It begins
  *   as a draft, on whose page the officer writes the statements, or picks them among the proposals that have been sent in.
- *
- * The server refuses any text with a phone number, e-mail address or personal identity number. The error message
- * "consultations.impersonal" asks the officer to remove them.
  */
 
 /** @import { Unit } from "../../types.js" */
@@ -42,7 +39,6 @@ export const renderQuestionField = (fields, value) =>
     ...limits.ConsultationRequest.question,
     rows: 2,
     value,
-    errorMessage: t("consultations.impersonal"),
   });
 
 /** @param {Fields} fields */
@@ -51,7 +47,6 @@ const renderOptionsField = (fields) =>
     rows: 4,
     hint: t("consultations.options_hint"),
     value: t("consultations.yes_no"),
-    errorMessage: t("consultations.impersonal"),
   });
 
 /**

@@ -19,7 +19,7 @@ import { topicOptions } from "../topics.js";
  */
 export function propose(send, { about, successMessage }) {
   const topics = createStaticResource(() => getAll("/campaign/me/conversation-topics", {}));
-  const text = { hint: t("proposals.text_hint"), errorMessage: t("consultations.impersonal") };
+  const text = { hint: t("proposals.text_hint") };
   const form = new Form({
     submitLabel: t("proposals.send"),
     limits: limits.ProposalRequest,

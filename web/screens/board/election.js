@@ -18,7 +18,7 @@ export async function recordElection(unit) {
   const { name } = member.contact;
   const seat = /** @type {const} */ ({ member_id: member.id, unit: unit.code, role: "elected_office" });
   const spheres = SPHERES.map((value) => ({ value, label: t(`nominations.sphere.${value}`) }));
-  const title = { hint: t("nominations.title_hint"), errorMessage: t("tasks.no_contact") };
+  const title = { hint: t("nominations.title_hint") };
   await openFormDialog({
     title: t("nominations.elect_title", { name: displayName(name) }),
     limits: limits.RoleRequest,

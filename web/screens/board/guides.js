@@ -29,9 +29,8 @@ function changeGuide({ word, title, text }) {
   /** @param {Record<"title" | "text", Partial<Record<string, string>>>} body */
   const store = (body) =>
     patch("/campaign/guides/{word}", { path: { word }, body: /** @type {Campaign["GuideRequest"]} */ (body) });
-  const errorMessage = t("activities.impersonal");
-  const titleOptions = { ...limits.GuideRequest.title.items, errorMessage };
-  const textOptions = { ...limits.GuideRequest.text.items, errorMessage, rows: 9, hint: t("guides.format") };
+  const titleOptions = limits.GuideRequest.title.items;
+  const textOptions = { ...limits.GuideRequest.text.items, rows: 9, hint: t("guides.format") };
   return openFormDialog({
     title: t("guides.change"),
     isWide: true,

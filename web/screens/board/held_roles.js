@@ -150,7 +150,6 @@ export function evaluateRole(heldRole) {
     value: oldExperience,
     isOptional: true,
     hint: t("tasks.experience_hint"),
-    errorMessage: t("tasks.no_contact"), // The server refuses a text with a phone number or an e-mail address.
   };
   return openFormDialog({
     title: t("tasks.evaluate_title", { title: heldRoleTitle(heldRole) }),

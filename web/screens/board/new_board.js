@@ -35,7 +35,7 @@ import { stepDown } from "../../features/roles/stepping_down.js";
 import { addDays, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
-import { ValidationError } from "../../ui/errors.js";
+import { describeFaultyPart, ValidationError } from "../../ui/errors.js";
 import { Form, openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { icon } from "../../ui/icon.js";
@@ -342,8 +342,8 @@ function describeRefusal(error, apiField) {
   const textKey = `refusal.${error.code}`;
   const isSpecificCode = error.code !== "invalid";
   if (isSpecificCode && isTextKey(textKey)) return t(textKey);
-  // A title is refused if it has a telephone number or an e-mail address in it, as a task's description is.
-  return t(apiField === "title" ? "tasks.no_contact" : "board.refused.member");
+  if (apiField !== "title") return t("board.refused.member");
+  return describeFaultyPart(error) ?? Object.values(error.errors).flat().join(" ");
 }
 
 /** @type {(storedSeats: Seat[], unit: NamedUnit, values: Values) => Promise<MutationResult>} */

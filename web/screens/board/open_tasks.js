@@ -38,12 +38,10 @@ const postWithdrawal = (task_id) => post("/membership/tasks/{task_id}/withdraw",
 
 /** @type {(fields: Fields, task?: Task) => Content} */
 function renderTaskFields(fields, task) {
-  // The server refuses a title or a description that contains a phone number or an e-mail address.
-  const errorMessage = t("tasks.no_contact");
-  const descriptionOptions = { value: task?.description, rows: 3, hint: t("tasks.description_hint"), errorMessage };
+  const descriptionOptions = { value: task?.description, rows: 3, hint: t("tasks.description_hint") };
   const interestsOptions = { hint: t("tasks.interests_hint"), errorMessage: t("tasks.interests_invalid") };
   return html`
-    ${fields.input("title", t("tasks.what"), { value: task?.title, hint: t("calls.task_hint"), errorMessage })}
+    ${fields.input("title", t("tasks.what"), { value: task?.title, hint: t("calls.task_hint") })}
     ${fields.textarea("description", t("tasks.description"), descriptionOptions)}
     ${interestsField(fields, task?.interests ?? [], interestsOptions)}`;
 }

@@ -77,8 +77,7 @@ export async function removeReport(activity) {
 /** @param {Activity} activity */
 export function evaluateActivity(activity) {
   const { grade, worked, improve } = activity;
-  // The server rejects a text with contact details or an identity number, which "activities.impersonal" explains.
-  const textOptions = { isOptional: true, errorMessage: t("activities.impersonal") };
+  const textOptions = { isOptional: true };
   return openFormDialog({
     title: t("activities.evaluation"),
     limits: limits.ActivityEvaluationRequest,

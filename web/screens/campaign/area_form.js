@@ -147,7 +147,6 @@ class AreaForm {
     return fields.input("name", t("doors.name"), {
       value: this.area?.name,
       hint: t("doors.name_hint"),
-      errorMessage: t("doors.invalid_text"),
     });
   }
 
@@ -168,7 +167,7 @@ class AreaForm {
     const stored = this.area?.entrances[index] ?? {};
     // An address that was imported without its doors may stay uncounted.
     const isOptional = Boolean(stored.label) && !stored.floors;
-    const labelOptions = { ...limits.Entrance.label, value: stored.label, errorMessage: t("doors.invalid_text") };
+    const labelOptions = { ...limits.Entrance.label, value: stored.label };
     const floorsOptions = { ...limits.Entrance.floors, type: "number", value: stored.floors, isOptional };
     const doorsOptions = { value: formatDoorsPerFloor(stored), isOptional };
     return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>

@@ -9,9 +9,6 @@
  *
  * An officer `canManage` it if their role is in the asker or in a unit above it. Other officers can only present and
  * download the final result.
- *
- * The server refuses any text with a phone number, e-mail address or personal identity number. The error message
- * "consultations.impersonal" asks the officer to remove them.
  */
 
 /** @import { Content } from "../../types.js" */
@@ -49,7 +46,7 @@ function mailInvitation({ id, unit, askerName }) {
  * @param {Consultation} consultation
  */
 function openWithdrawForm({ id }) {
-  const reasonOptions = { ...limits.WithdrawConsultationRequest.reason, errorMessage: t("consultations.impersonal") };
+  const reasonOptions = limits.WithdrawConsultationRequest.reason;
   return openFormDialog({
     title: t("consultations.withdraw"),
     submitLabel: t("consultations.withdraw"),
@@ -101,7 +98,6 @@ function openBoardAnswerForm({ id, question }) {
     ...limits.BoardAnswerRequest.text,
     rows: 7,
     hint: t("consultations.answer_hint"),
-    errorMessage: t("consultations.impersonal"),
   };
   return openFormDialog({
     title: t("result.board_answer"),

@@ -34,7 +34,7 @@ function renderTimeFields(fields) {
 /** @param {Fields} fields */
 function renderPlaceFields(fields) {
   const linkOptions = { type: "url", hint: t("hosting.link_hint"), errorMessage: t("activities.invalid_link") };
-  const placeOptions = { hint: t("hosting.place_hint"), errorMessage: t("activities.impersonal") };
+  const placeOptions = { hint: t("hosting.place_hint") };
   return html`${fields.checkbox("is_online", t("hosting.online"))}
     ${fields.values.isChecked("is_online") ? fields.input("link", t("activities.link"), linkOptions) : fields.input("place", t("activities.place"), placeOptions)}`;
 }

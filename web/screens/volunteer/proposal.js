@@ -28,13 +28,20 @@ async function setRetryId(id) {
 export const renderProposalButton = (runOnline) =>
   html`<button ?disabled=${status.isWaiting} @click=${() => runOnline(() => setRetryId(randomId()))}>${t("proposal.open")}</button>`;
 
+/** @param {ApiError} error */
+function describeRefusedText(error) {
+  const part = error.quotes.get("text");
+  if (!part) return t("proposal.no_sentence");
+  return t(part.reason === "control_character" ? "proposal.invisible" : "proposal.personal", { quote: part.quote });
+}
+
 /** @type {(unit: string, values: FormData) => Promise<string>} */
 async function sendProposal(unit, values) {
   const body = { retry_id: retryId, unit, text: String(values.get("text")).trim() };
   try {
     await sendAsPhone(storeSession, "/campaign/door-proposals", body);
   } catch (error) {
-    if (error instanceof ApiError && "text" in error.errors) return t("proposal.impersonal");
+    if (error instanceof ApiError && "text" in error.errors) return describeRefusedText(error);
     // The id is in use if an earlier attempt arrived, and only its response was lost.
     if (!(error instanceof ApiError && error.code === "id_in_use")) throw error;
     await setRetryId(null);

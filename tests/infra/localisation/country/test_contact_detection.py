@@ -8,20 +8,27 @@ from infra.localisation.country.contact_detection import find_contact_details
 @pytest.mark.parametrize(
     ("text", "found"),
     [
-        ("ring 070-174 06 05 på kvällen", "a telephone number"),
-        ("+46 70 174 06 05", "a telephone number"),
-        ("0701740605", "a telephone number"),
-        ("skriv till anna.berg@exempel.se", "an e-mail address"),
-        ("anna@exempel.se", "an e-mail address"),
-        ("19900101-0017", "a personal number"),
-        ("900101-0017", "a personal number"),
-        ("9001010017", "a personal number"),
-        ("199001010017", "a personal number"),
-        ("900161-0014", "a personal number"),
+        ("ring 070-174 06 05 på kvällen", "telephone_number"),
+        ("+46 70 174 06 05", "telephone_number"),
+        ("08-12 34 56", "telephone_number"),
+        ("08/12 34 56", "telephone_number"),
+        ("08-12.34.56", "telephone_number"),
+        ("0701-74-06 05", "telephone_number"),
+        ("öppet 06.30–18.30 070-174 06 05", "telephone_number"),
+        ("0701740605", "telephone_number"),
+        ("skriv till anna.berg@exempel.se", "email_address"),
+        ("anna@exempel.se", "email_address"),
+        ("19900101-0017", "personal_number"),
+        ("900101-0017", "personal_number"),
+        ("9001010017", "personal_number"),
+        ("199001010017", "personal_number"),
+        ("900161-0014", "personal_number"),
     ],
 )
 def test_each_kind_of_contact_detail_is_detected(text: str, found: str) -> None:
-    assert find_contact_details(text) == found
+    part = find_contact_details(text)
+    assert part is not None
+    assert part.reason == found
 
 
 @pytest.mark.parametrize(
@@ -35,6 +42,12 @@ def test_each_kind_of_contact_detail_is_detected(text: str, found: str) -> None:
         "01234567-8901-2345-6789-012345678901",
         "900101-0018 ✓",
         "@ torget",
+        "open 06.30–18.30",
+        "öppet 08.00-17.00, lördag 09.00 - 14.00",
+        "08-17.30 eller 07.30-16",
+        "bussen går 06.30 07.30 08.30",
+        "01.05.2027 08.30",
+        "stängt 01/05-03/05",
     ],
 )
 def test_text_without_contact_details_is_not_flagged(text: str) -> None:

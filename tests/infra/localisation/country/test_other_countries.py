@@ -46,7 +46,7 @@ print(json.dumps({
     "statuses": [page.status for page in pages],
     "pages": "".join(map(files.text_of, pages + extras)),
     "has_map": "map.json" in web.by_name,
-    "phone": patch(phone="087 123 4567"),
+    "phone": patch(phone="087 123 4567").reason,
     "prefix": describe_formats()["prefix"],
     "postal_code": patch(postal_code="D02 X285"),
     "personal_number": patch(personal_number="19800102-1230"),
@@ -80,7 +80,7 @@ def test_irish_phones_and_eircodes_are_read(ireland: Any) -> None:
     assert ireland["prefix"] == "+353"
     assert ireland["postal_code"] == "D02 X285"
     assert ireland["cells"] == ["+353871234567", "101"]
-    assert ireland["contact"] == "a telephone number"
+    assert ireland["contact"] == "telephone_number"
 
 
 def test_fields_that_the_programme_lacks_are_refused(ireland: Any) -> None:

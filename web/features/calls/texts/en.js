@@ -44,7 +44,6 @@ export default {
   "calls.withdraw_offer":
     "The member no longer counts as having been offered the training, even if an invitation was sent. This cannot be undone.",
   "calls.offer_made": "{training} offered",
-  "calls.task_invalid": "Write what the task is, without a telephone number.",
   "calls.has_mentor": "Has a mentor",
   "calls.mentor_choose": "Choose a mentor",
   "calls.mentor_clear": "Clear the choice",

@@ -43,7 +43,6 @@ export default {
   "calls.withdraw_offer":
     "Utbildningen räknas inte längre som erbjuden, även om medlemmen har fått en inbjudan. Det går inte att ångra.",
   "calls.offer_made": "{training} erbjuden",
-  "calls.task_invalid": "Skriv vad sysslan är, utan telefonnummer.",
   "calls.has_mentor": "Har mentor",
   "calls.mentor_choose": "Välj mentor",
   "calls.mentor_clear": "Ta bort valet",

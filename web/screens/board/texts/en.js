@@ -317,7 +317,6 @@ export default {
   "tasks.list.open_tasks": "Open",
   "tasks.list.willing": "Want a task",
   "tasks.new": "New task",
-  "tasks.no_contact": "Leave out telephone numbers and e-mail addresses.",
   "tasks.no_task": "No open task was found in the member's units.",
   "tasks.nobody": "Nobody to suggest. Search among the unit's members.",
   "tasks.refused.taken": "The task is no longer open.",
@@ -377,6 +376,5 @@ export default {
   "units.vacant": "Vacant",
   "units.what": "What did you agree?",
   "units.what_hint": "The unit’s {role.leadership} can read this, under Board, Units. No e-mail is sent.",
-  "units.what_invalid": "Write without telephone numbers, e-mail addresses and personal numbers.",
   "units.within": "{kind} in {parent}",
 };

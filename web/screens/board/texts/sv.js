@@ -317,7 +317,6 @@ export default {
   "tasks.list.open_tasks": "Lediga",
   "tasks.list.willing": "Vill hjälpa till",
   "tasks.new": "Ny syssla",
-  "tasks.no_contact": "Skriv utan telefonnummer och e-postadresser.",
   "tasks.no_task": "Ingen ledig syssla hittades i medlemmens enheter.",
   "tasks.nobody": "Ingen att föreslå. Sök bland enhetens medlemmar.",
   "tasks.refused.taken": "Sysslan är inte längre ledig.",
@@ -377,6 +376,5 @@ export default {
   "units.vacant": "Vakant",
   "units.what": "Vad kom ni överens om?",
   "units.what_hint": "Enhetens {role.leadership} kan läsa det här, under Styrelse, Enheter. Inget mejl går ut.",
-  "units.what_invalid": "Skriv utan telefonnummer, e-post och personnummer.",
   "units.within": "{kind} i {parent}",
 };

@@ -40,7 +40,7 @@ export function addAgreement(unit) {
     title: t("units.agree_with", { unit: unit.name }),
     limits: limits.SupportAgreementRequest,
     fields: (fields) => html`
-      ${fields.textarea("text", t("units.what"), { rows: 4, hint: t("units.what_hint"), errorMessage: t("units.what_invalid") })}
+      ${fields.textarea("text", t("units.what"), { rows: 4, hint: t("units.what_hint") })}
       ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), errorMessage: t("units.until_invalid") })}`,
     save: async (values) => {
       const { id } = values;

@@ -85,7 +85,6 @@ function openAdaptationForm(unit, annualPlan, entry) {
     value: material,
     isOptional: true,
     rows: 8,
-    errorMessage: t("activities.impersonal"), // The server rejects a text with contact details or an identity number.
   };
   return openFormDialog({
     title: t("annual_plan.adapt"),

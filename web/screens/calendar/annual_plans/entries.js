@@ -58,7 +58,6 @@ export function renderMonths(entry, year) {
 export function renderEntryFields(fields, annualPlan, { title, from, to }) {
   const name = {
     value: title,
-    errorMessage: t("activities.impersonal"),
     isOptional: title === undefined,
   };
   const day = { type: "date", min: annualPlan.starts_on, max: annualPlan.ends_on };

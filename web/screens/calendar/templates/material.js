@@ -4,8 +4,6 @@
  * A template is a reusable description of an activity, such as a study evening. Its content is a title, `material`, which
  * is the text that says how to hold the activity, and links. Editing a template adds a version of the content.
  * A review is a unit's grade and advice, after it has tried the template.
- *
- * The server rejects a text that contains contact details or an identity number. "activities.impersonal" says so.
  */
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
@@ -28,7 +26,7 @@ import { t } from "../texts/index.js";
  * @param {Partial<Template>} template
  */
 function renderContentFields(fields, { title, material, links = [] }) {
-  const titleOptions = { value: title, errorMessage: t("activities.impersonal") };
+  const titleOptions = { value: title };
   // Material can end with translations, each after a line such as "[en]". Only this form shows those lines, so a hint
   // explains them.
   const hasTranslations = TRANSLATION_MARKER.test(material ?? "");
@@ -37,7 +35,6 @@ function renderContentFields(fields, { title, material, links = [] }) {
     hint: hasTranslations ? t("activities.template.translated") : undefined,
     isOptional: true,
     rows: 10,
-    errorMessage: t("activities.impersonal"),
   };
   const linksOptions = {
     value: links.map((link) => `${link.title} ${link.url}`).join("\n"),
@@ -132,7 +129,7 @@ export function changeTemplate(template) {
  * @param {string} unit The code of the unit that has tried the template.
  */
 export function reviewTemplate({ id }, unit) {
-  const adviceOptions = { isOptional: true, errorMessage: t("activities.impersonal") };
+  const adviceOptions = { isOptional: true };
   return openFormDialog({
     title: t("activities.template.review"),
     limits: limits.ReviewRequest,

@@ -25,11 +25,10 @@ const DAY = { type: "date", min: "2015-01-01", max: "2099-12-31" };
  * @param {Stored} [stored]
  */
 function renderCampaignFields(fields, topicChoices, stored) {
-  const errorMessage = t("campaigns.impersonal");
   const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
   const end = { ...DAY, value: stored?.ends_on, isOptional: true, errorMessage: t("campaigns.invalid_end") };
-  const text = { value: stored?.text, isOptional: true, errorMessage, hint: t("campaigns.text_hint") };
-  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, errorMessage });
+  const text = { value: stored?.text, isOptional: true, hint: t("campaigns.text_hint") };
+  const name = fields.input("name", t("campaigns.name"), { value: stored?.name });
   if (stored?.ended_on) return html`${name}${fields.textarea("text", t("campaigns.text"), text)}`;
   return html`
     ${name}

@@ -58,7 +58,7 @@ export function openResultsForm(unit) {
   };
   const read = (/** @type {Table} */ table) => readResults(table, unit);
   const file = new MappedFile(unit.code, { name: "results", layout: RESULTS_LAYOUT, open: openResults, read });
-  const electionOptions = { hint: t("districts.election_hint"), errorMessage: t("doors.invalid_text") };
+  const electionOptions = { hint: t("districts.election_hint") };
   return openFormDialog({
     title: t("districts.read_results"),
     isWide: true,

@@ -239,7 +239,6 @@ class AddressForm {
       value: this.suggestedName,
       maxLength: limits.ImportedArea.name.maxLength - ROOM_FOR_NUMBER,
       hint: t("addresses.name_hint"),
-      errorMessage: t("doors.invalid_text"),
     });
   }
 

@@ -11,7 +11,7 @@
 /** @import { Size } from "./area_plan.js" */
 import { get, getAll, post } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { ValidationError } from "../../../ui/errors.js";
+import { describeFaultyPart, ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { normaliseAddress } from "./address_lines.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
@@ -145,10 +145,11 @@ function toListFieldError(error, groups, isFirstExisting) {
     return new ValidationError({ list: t("addresses.too_many_doors") });
   const [path = ""] = Object.keys(error.errors);
   const [, areaIndex, field, addressIndex] = /^(?:areas\.(\d+)|existing)\.(\w+)(?:\.(\d+))?/.exec(path) ?? [];
-  if (field === "name") return new ValidationError({ name: t("doors.invalid_text") });
+  const reason = describeFaultyPart(error) ?? error.errors[path]?.join(" ") ?? error.message;
+  if (field === "name") return new ValidationError({ name: reason });
   if (field !== "entrances") return error;
   const groupIndex = areaIndex ? Number(areaIndex) + Number(isFirstExisting) : 0;
   const { line } = groups[groupIndex][Number(addressIndex ?? 0)];
-  const problem = t(addressIndex ? "doors.invalid_text" : "doors.too_many_doors");
+  const problem = addressIndex ? reason : t("doors.too_many_doors");
   return new ValidationError({ list: `${t("addresses.line", { line })} ${problem}` });
 }

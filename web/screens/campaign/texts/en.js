@@ -70,7 +70,6 @@ export default {
   "campaigns.new": "New campaign",
   "campaigns.change_title": "Change the campaign",
   "campaigns.saved": "The campaign is saved.",
-  "campaigns.impersonal": "Leave out phone numbers, e-mail addresses and personal numbers.",
   "campaigns.method": "Method",
   "campaigns.method.door_knocking": "Door-knocking",
   "campaigns.method.listen": "Listening",
@@ -274,7 +273,6 @@ export default {
   "doors.how_to_edit": "Drag the corners to change the border, or draw it again.",
   "doors.invalid_border":
     "Draw a border with at least three corners that does not cross itself, or continue without a map.",
-  "doors.invalid_text": "Write it without a phone number, e-mail address or personal number.",
   "doors.invalid_until": "Choose a time within the next 24 hours.",
   "doors.is_free": "{name} is free.",
   "doors.joined": "Joined",

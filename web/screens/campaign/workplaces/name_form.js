@@ -12,7 +12,6 @@ const renderNameField = (fields, value) =>
     ...limits.WorkplaceRequest.name,
     value,
     hint: t("workplaces.name_hint"),
-    errorMessage: t("campaigns.impersonal"),
   });
 
 /**

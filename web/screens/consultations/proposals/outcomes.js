@@ -45,7 +45,6 @@ export function replyToProposals(proposals, kind) {
     ...limits.ProposalAnswerRequest.text,
     rows: 5,
     hint: t("proposals.answer_hint"),
-    errorMessage: t("consultations.impersonal"),
   };
   return openFormDialog({
     title: t(`proposals.${kind}`),
@@ -98,7 +97,7 @@ export function includeInConsultation(proposals, unit) {
   });
   /** @type {(values: Values) => string} */
   const chosenDraft = (values) => values.optional("consultation_id") ?? NEW_DRAFT;
-  const questionOptions = { hint: t("proposals.include.question_hint"), errorMessage: t("consultations.impersonal") };
+  const questionOptions = { hint: t("proposals.include.question_hint") };
   const wordingOptions = { value: single?.text, hint: t("proposals.include.wording_hint") };
   const refused = t("proposals.include.refused");
   const form = new Form({

@@ -42,9 +42,9 @@ export class Values {
     return this.idFor("");
   }
 
-  /** As `id`, for something anonymous, whose id must not tell when it was made. */
-  get anonymousId() {
-    return this.idFor("anonymous", randomId);
+  /** As `id`, but without the time in it: for something anonymous, or to make a code or a secret from. */
+  get randomId() {
+    return this.idFor("random", randomId);
   }
 
   /**

@@ -30,7 +30,7 @@ export function propose(send, { about, successMessage }) {
         <p class="soft">${about}</p>`;
     },
     save: async (values) => {
-      await send({ retry_id: values.anonymousId, topic: values.text("topic"), text: values.text("text") });
+      await send({ retry_id: values.randomId, topic: values.text("topic"), text: values.text("text") });
       return { successMessage };
     },
   });

@@ -94,7 +94,7 @@ function drawSample({ id }) {
       <p class="soft">${t("panel.draw_about")}</p>`,
     save: async (values) => {
       // The seed only identifies the draw, so it is made from the form's id.
-      const seed = Number.parseInt(values.id.slice(0, 8), 16);
+      const seed = Number.parseInt(values.randomId.slice(0, 8), 16);
       const body = { seed, size: values.number("size") };
       const drawn = await post("/membership/panel/waves/{wave_id}/invitations", { path: { wave_id: id }, body });
       return {

@@ -156,7 +156,7 @@ export function connect(party) {
     limits: limits.ConnectionRequest,
     fields: (fields) => renderNewConnectionFields(fields, party),
     save: async (values) => {
-      const body = { name: asClientId(values.text("name")), ...rightsOf(values), secret_id: values.id };
+      const body = { name: asClientId(values.text("name")), ...rightsOf(values), secret_id: values.randomId };
       const { name, secret } = await post("/access/connections", { body });
       closed.then(() => showCredentials(name, secret ?? ""));
       return { successMessage: t("connections.created", { name }), stored: name };

@@ -114,7 +114,7 @@ function addWebhook(name, findWebhook) {
     limits: limits.WebhookRequest,
     fields: (fields) => renderFields(fields, findWebhook()),
     save: async (values) => {
-      const body = { ...bodyOf(values, undefined), secret_id: values.id };
+      const body = { ...bodyOf(values, undefined), secret_id: values.randomId };
       const { secret } = await post("/access/connections/{name}/webhook", { path: { name }, body });
       closed.then(() => showSecret(name, secret));
       return { successMessage: t("webhook.saved") };

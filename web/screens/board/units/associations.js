@@ -60,7 +60,7 @@ const nameField = (fields, value) =>
 
 /** @param {string} branch */
 function create(branch) {
-  const codeOf = (/** @type {Values} */ values) => `${branch}-${values.id.slice(0, 8)}`;
+  const codeOf = (/** @type {Values} */ values) => `${branch}-${values.randomId.slice(0, 8)}`;
   return openFormDialog({
     title: t("associations.new"),
     fields: (fields) => nameField(fields),

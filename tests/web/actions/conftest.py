@@ -15,8 +15,8 @@ from tests.support import fork_server
 from tests.support.databases import clone_all_databases
 from tests.support.process import CACHED_FILES, SHARED, STORED_STATE
 from tests.web.actions.harness.installation import EMPTY, Installation
-from tests.web.actions.harness.listing import list_actions
-from tests.web.actions.harness.trial import Case, Trial
+from tests.web.actions.harness.listing import has_undo, list_actions
+from tests.web.actions.harness.trial import ONLY_UNDOS, Case, Trial
 from tests.web.actions.harness.user import TIMEOUT_MS, describe
 from tests.web.conftest import (
     DESK,
@@ -28,6 +28,19 @@ from tests.web.conftest import (
 )
 
 NETWORK = Path(__file__).parent / "harness/network.js"
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if ONLY_UNDOS:
+        markers = {item: item.get_closest_marker("action") for item in items}
+        others = [item for item, marker in markers.items() if not (marker and _is_undone(marker))]
+        config.hook.pytest_deselected(items=others)
+        items[:] = [item for item in items if item not in others]
+
+
+def _is_undone(marker: pytest.Mark) -> bool:
+    action = list_actions().get(marker.args[0])
+    return action is not None and has_undo(action) and marker.kwargs.get("undo", True)
 
 
 @pytest.fixture(scope="package")
@@ -84,9 +97,9 @@ def trial(
     assert not actions[name].owner, f"The cases of {actions[name].owner} perform this action."
 
     def run(*steps: Any, **options: Any) -> None:
-        has_undo = marker.kwargs.get("undo", True)
+        case = Case(*steps, **options)
         try:
-            Trial(page, embedded, actions[name], Case(*steps, **options), has_undo=has_undo).run()
+            Trial(page, embedded, actions[name], case, has_undo=_is_undone(marker)).run()
         except Error as error:
             error.add_note(f"{page.url} shows:\n{describe(page)}")
             raise

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.web.actions.harness.listing import list_actions, riding_on
+from tests.web.actions.harness.listing import has_undo, list_actions
 
 pytestmark = [pytest.mark.required, pytest.mark.servers("node")]
 
@@ -28,11 +28,7 @@ def test_every_action_has_a_case_and_every_case_an_action():
 
 
 def test_every_undo_is_performed_by_a_case():
-    with_undo = {
-        action.name
-        for action in list_actions().values()
-        if any(rider.kind == "undo" for rider in riding_on(action))
-    }
+    with_undo = {action.name for action in list_actions().values() if has_undo(action)}
     undone = {mark.args[0] for mark in action_marks() if mark.kwargs.get("undo", True)}
 
     assert sorted(with_undo - undone) == [], "All cases of these actions have `undo=False`."

@@ -58,24 +58,19 @@ class Comparison:
     def _lines(self, changes: Changes, left_out: tuple[str, ...]) -> Iterator[tuple[str, int]]:
         """Yield each row as a line, with -1 if it was lost and 1 if it was gained."""
         for table, (lost, gained) in changes.items():
-            if not _is_left_out(table, left_out):
+            if not is_left_out(table, left_out):
                 has_versions = f"{table} but the last" in left_out
                 for sign, rows in ((-1, lost), (1, gained[-1:] if has_versions else gained)):
                     for row in rows:
-                        if _is_row_left_out(table, row, left_out):
+                        if is_row_left_out(table, row, left_out):
                             continue
                         plain = self._plain(row, table, left_out)
                         yield f"{table} {json.dumps(plain, ensure_ascii=False)}", sign
 
     def _plain(self, value: Any, table: str, left_out: tuple[str, ...]) -> Any:
-        if isinstance(value, str) and value.startswith(FERNET_PREFIX.decode()):
-            value = value.encode()
-        if isinstance(value, bytes) and value.startswith(FERNET_PREFIX):
-            value = CIPHER.decrypt(value)
-        if isinstance(value, str) and value.startswith('{"'):
-            value = json.loads(value)
+        value = decoded(value)
         if isinstance(value, dict):
-            kept = [key for key in sorted(value) if not _is_left_out(f"{table}.{key}", left_out)]
+            kept = [key for key in sorted(value) if not is_left_out(f"{table}.{key}", left_out)]
             return {key: self._plain(value[key], table, left_out) for key in kept}
         if isinstance(value, list | tuple):
             return [self._plain(item, table, left_out) for item in value]
@@ -128,14 +123,28 @@ class Comparison:
         return [(self._hide_ids(line, names), sign) for line, sign in lines]
 
 
+def decoded(value: Any) -> Any:
+    """Return a column's value decrypted, and as an object if it is the JSON text of one."""
+    if isinstance(value, str) and value.startswith(FERNET_PREFIX.decode()):
+        value = value.encode()
+    if isinstance(value, bytes) and value.startswith(FERNET_PREFIX):
+        value = CIPHER.decrypt(value)
+    if isinstance(value, str) and value.startswith('{"'):
+        value = json.loads(value)
+    return value
+
+
 @cache
-def _is_left_out(name: str, patterns: tuple[str, ...]) -> bool:
+def is_left_out(name: str, patterns: tuple[str, ...]) -> bool:
     return any(fnmatchcase(name, pattern) for pattern in patterns)
 
 
-def _is_row_left_out(table: str, row: Mapping[str, Any], patterns: tuple[str, ...]) -> bool:
-    words = {column: "where" if value else "without" for column, value in row.items()}
-    return any(f"{table} {word} {column}" in patterns for column, word in words.items())
+def is_row_left_out(table: str, row: Mapping[str, Any], patterns: tuple[str, ...]) -> bool:
+    for column, value in row.items():
+        condition = f"{table} {'where' if value else 'without'} {column}"
+        if condition in patterns or f"{condition} is {value}" in patterns:
+            return True
+    return False
 
 
 def _describe(expected: list[tuple[str, int]], found: list[tuple[str, int]]) -> str:

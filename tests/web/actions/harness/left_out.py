@@ -2,8 +2,8 @@
 
 A name is "service.table" or "service.table.column", and `*` stands for any text. A key of a JSON
 value, encrypted or not, counts as a column. "service.table where column" names the rows in which
-that column is set, "service.table without column" the others, and "service.table but the last"
-all new rows but the one that was stored last.
+that column is set, "service.table without column" the others, "service.table where column is word"
+those with that value, and "service.table but the last" all new rows but the one stored last.
 """
 
 ALWAYS = {
@@ -42,3 +42,42 @@ HISTORY = {
     "*.request_digest": "It recognises a repetition of the first version.",
 }
 """What may also differ when an edit follows a stored first version, and is not part of it."""
+
+LOGS = {
+    "*.feed": "What the events lead to is compared.",
+    "*.change_entry": "The change log has both the action and the undo.",
+    "membership.audit_entry": "As the change log.",
+    "membership.sign_in_change": "It logs who has touched a member's details, to warn a chair.",
+    "membership.opt_out": "It logs a member's choices. `mail.choice` has the one that applies.",
+    "metrics.target_change": "It is the log of the targets.",
+    "mail.mailbox": "Mail that has gone cannot be taken back.",
+    "mail.message where is_prepared": "Its deliveries are compared.",
+    "mail.delivery where state is sent": "As the mailbox.",
+    "membership.membership_notice where is_published": "As the mailbox.",
+}
+
+CHANGE_COUNTS = {
+    "*.revision": "It only rises, so that an old page or a late event is recognised.",
+    "*.version": "As the revision.",
+    "*.event_revision": "As the revision.",
+    "*.seat_changes": "As the revision.",
+    "*.change_count": "As the revision.",
+    "*.changed_at": "It says when the record was last written, as the change log does.",
+    "*.updated_at": "As `changed_at`.",
+}
+
+MARKED_AS_REMOVED = {
+    "membership.held_role where voided": "It keeps its id, so that a late repetition adds nothing.",
+    "membership.member_call where voided": "As a role.",
+    "membership.prospect_ask where voided": "As a role.",
+    "training.offer where withdrawn_at": "As a role.",
+    "training.completion where voided_at": "As a role.",
+    "metrics.day_counter without value": "A counter at 0 reads the same as none.",
+    "metrics.year_counter without value": "As a day's counter.",
+    "metrics.counted_commitment without count": "As a day's counter.",
+    "membership.fact_count without count": "As a day's counter.",
+}
+"""New rows that no screen, count or later action may take into account."""
+
+AFTER_UNDO = LOGS | CHANGE_COUNTS | MARKED_AS_REMOVED
+"""What may also differ after an undo from what was stored before the action."""

@@ -38,5 +38,9 @@ def riding_on(owner: Action) -> list[Action]:
     return [action for action in list_actions().values() if action.owner == owner.name]
 
 
+def has_undo(owner: Action) -> bool:
+    return any(rider.kind == "undo" for rider in riding_on(owner))
+
+
 def all_routes() -> list[str]:
     return sorted({route for action in list_actions().values() for route in action.routes})

@@ -1,5 +1,6 @@
 """Performs one action several times from the same stored state, and compares the outcomes."""
 
+import os
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 
@@ -7,8 +8,9 @@ from playwright.sync_api import Page
 
 from tests.web.actions.harness.comparison import Changes, Comparison
 from tests.web.actions.harness.installation import Installation
-from tests.web.actions.harness.left_out import ALWAYS, HISTORY
+from tests.web.actions.harness.left_out import AFTER_UNDO, ALWAYS, HISTORY
 from tests.web.actions.harness.listing import Action, riding_on
+from tests.web.actions.harness.remains import shown_remains, stored_remains
 from tests.web.actions.harness.user import (
     LOST_REQUEST,
     LOST_RESPONSE,
@@ -19,7 +21,11 @@ from tests.web.actions.harness.user import (
     View,
 )
 
+ONLY_UNDOS = os.getenv("RULES") == "undo"
+"""Whether to leave out the disturbances, and the cases that have no undo."""
+
 START = "start"
+BEFORE_PRESS = "before-press"
 FIRST_IS_FINAL = "Dina senare ändringar sparades inte"
 """A part of the text `form.first_is_final`."""
 
@@ -60,6 +66,8 @@ class Case:
     """What a repetition records again on purpose, and why, as in `left_out.ALWAYS`."""
     never_lost: Mapping[str, str] = field(default_factory=dict)
     """The routes whose failure the action ignores, and why it may."""
+    new_lines: str = ""
+    """Why the screen has new lines after the undo, for example because it shows a log."""
 
 
 @dataclass(frozen=True)
@@ -84,7 +92,7 @@ class Trial:
         self._undo_routes = [
             route for each in riders if each.kind == "undo" for route in each.routes
         ]
-        self._has_undo = has_undo and bool(self._undo_routes)
+        self._has_undo = has_undo
         self._is_switch = False
         self._may_count_second_tap = False
         self._cookies = page.context.cookies()
@@ -95,6 +103,8 @@ class Trial:
         is_form = self._action.kind != "button"
         assert not is_form or self._case.edit or self._case.no_edit, "A form's case needs `edit`."
         done, undone = self._run_undisturbed()
+        if ONLY_UNDOS:
+            return
         self._run_with_losses(done, undone)
         if self._may_count_second_tap:
             self._run_with_double_taps(done, undone)
@@ -103,6 +113,8 @@ class Trial:
 
     def _run_undisturbed(self) -> tuple[Outcome, Outcome | None]:
         self._begin(self._case.fill)
+        self._system.ask("mark", BEFORE_PRESS)
+        screen = self._user.read_screen()
         done = self._outcome(self._user.press(self._case.press))
         self._is_switch = self._user.is_at_switch
         self._expect_success(done, self._action.routes)
@@ -117,6 +129,8 @@ class Trial:
         self._user.plan(self._undo_routes)
         undone = self._outcome(self._user.press(self._user.in_toast(UNDO)))
         self._expect_success(undone, self._undo_routes)
+        if ONLY_UNDOS:
+            self._expect_no_remains(screen, undone.view)
         return done, undone
 
     def _run_with_double_taps(self, done: Outcome, undone: Outcome | None) -> None:
@@ -259,6 +273,16 @@ class Trial:
         assert is_claimed, f"{what} performs another action than {routes}.\n{outcome.view}"
         is_accepted = outcome.view.writes[-1].get("status") in range(200, 300)
         assert is_accepted, f"{what} fails.\n{outcome.view}"
+
+    def _expect_no_remains(self, screen_before: str, view: View) -> None:
+        __tracebackhide__ = True
+        changes = self._system.ask("changes", BEFORE_PRESS)
+        remains = stored_remains(changes, [*ALWAYS, *AFTER_UNDO])
+        if not self._case.new_lines:
+            remains += shown_remains(screen_before, self._user.read_screen())
+        if remains:
+            lines = [f"  {line}" for line in remains]
+            raise AssertionError("\n".join(["After the undo, this remains:", *lines, str(view)]))
 
     def _expect_doubt(self, view: View, done: Outcome) -> None:
         is_warning = view.messages and not self._says_the_same(view, done.view)

@@ -130,6 +130,10 @@ class User:
             dialogs.last.locator("> .heading button").click()
             dialogs.nth(count - 1).wait_for(state="detached")
 
+    def read_screen(self) -> str:
+        """Return the screen's text, without the dialogs and the toast."""
+        return self.page.locator("main").inner_text()
+
     def in_toast(self, name: str) -> Locator:
         return self.page.locator(".toast").get_by_role("button", name=name, exact=True)
 

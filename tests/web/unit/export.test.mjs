@@ -21,3 +21,13 @@ test("export translates enum values but not free text", async () => {
 test("export translates the programme's interests, and keeps the party's own", async () => {
   assert.match(await exportOf({ language: "en", interests: ["skola", "körsång"] }), /<td>schools, körsång</);
 });
+
+test("export names details, countries and channels in words", async () => {
+  const html = await exportOf({ language: "en", field: "paid_until", country: "NO", via: "mail" });
+  assert.match(html, /<td>Paid until<.*<td>Norway<.*<td>By e-mail</);
+});
+
+test("export gives purposes in the member's language, whoever stated them", async () => {
+  assert.match(await exportOf({ language: "en", purpose: "Inläsning av registret" }), /<td>Import of the register</);
+  assert.match(await exportOf({ language: "sv", purpose: "Looking for duplicates" }), /<td>Leta efter dubbletter</);
+});

@@ -18,6 +18,7 @@ import { changeFor, labelFor, loadLanguage, titleFor, wordFor } from "../../text
 import { formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
 import { programme, publicPaths } from "../../texts/programme.js";
+import { loadTranslation } from "../../texts/stored/index.js";
 
 /** @typedef {Record<string, unknown>} Row */
 /**
@@ -26,6 +27,7 @@ import { programme, publicPaths } from "../../texts/programme.js";
  * @typedef {object} Context
  * @property {Language} language The document's language.
  * @property {Record<string, string>} unitNames By unit code.
+ * @property {(text: string) => string} translatePurpose
  */
 
 const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:60rem;margin:2rem auto;padding:0 1rem}
@@ -39,7 +41,7 @@ const DAY = /^\d{4}-\d\d-\d\d$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
 /** The fields whose values come from fixed lists, and are therefore translated. What people wrote is never translated. */
 const ENUM_FIELD =
-  /^(answer|arena|as|choice|gender|kind|departure_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|what|wish)$/;
+  /^(answer|arena|as|choice|gender|kind|departure_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|via|what|wish)$/;
 /**
  * The programme's translations by field, value and language. For example, `interests.skola.en` is "schools".
  *
@@ -89,15 +91,21 @@ function formatScalar(context, field, text) {
   // The version of the privacy notice that the person was shown gets the URL at which they can read it again.
   if (field.endsWith("notice_version")) return `${text} (${location.origin}${publicPaths.privacy}?version=${text})`;
   if (field === "language") return languageName(text, locale);
+  if (field === "country") return new Intl.DisplayNames(locale, { type: "region" }).of(text) ?? text;
+  if (field === "purpose") return context.translatePurpose(text);
+  // `field` names one of the person's details, such as "paid_until".
+  if (field === "field") return labelFor(text, language);
   // In a log, `who` read or changed the data. A value such as "service:mail" is one of this product's own services.
   if (field === "who" && text.startsWith("service:")) return PRODUCT_NAME;
   if (DAY.test(text)) return formatDayIn(context, text);
   if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, locale);
   // `identified_by` is the code of the unit that entered the member's details.
-  if (field.endsWith("unit") || field === "identified_by") return unitNames[text] ?? text;
+  if (field.endsWith("unit") || field === "identified_by" || field === "affiliations") return unitNames[text] ?? text;
   // In a log, `operation` is an API operation such as "transfer_member", and `effect` is what it did to the membership.
   if (field === "operation" || field === "effect") return changeFor(text, language);
-  const builtInTranslation = ENUM_FIELD.test(field) ? wordFor(text, language) : null;
+  // A value that means something else in one field has a word of its own there, such as `via.mail`.
+  const word = wordFor(`${field}.${text}`, language) ?? wordFor(text, language);
+  const builtInTranslation = ENUM_FIELD.test(field) ? word : null;
   const programmeTranslation = PROGRAMME_TRANSLATIONS[field]?.[text]?.[language];
   return builtInTranslation || programmeTranslation || text;
 }
@@ -219,7 +227,7 @@ export async function readableExport({ member, prospect, unit_names, ...sections
   const language = programme.languages.find((languageCode) => languageCode === person.language) ?? pageLanguage;
   await loadLanguage(language);
   /** @type {Context} */
-  const context = { language, unitNames: unit_names };
+  const context = { language, unitNames: unit_names, translatePurpose: await loadTranslation(language) };
   const title = titleFor("document", language);
   const head = element("head", [
     '<meta charset="utf-8"><meta name="viewport" content="width=device-width">',

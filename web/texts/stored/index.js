@@ -9,10 +9,30 @@ const catalogue = (await import(`./${programme.languages[0]}.js`)).default;
 /** @param {keyof typeof catalogue} key */
 export const storedText = (key) => catalogue[key];
 
-/** Returns the function that gives a stored text in the user's language. It leaves other texts as they are. */
-export async function loadTranslation() {
-  /** @type {Record<string, string>} */
-  const own = (await import(`./${language}.js`)).default;
+/** The purposes that the services and the operator's commands state. Some are always stored in English. */
+const SAMTALS_PURPOSES = [
+  "purpose.leading",
+  "purpose.merge",
+  "purpose.merge_void",
+  "purpose.own_change",
+  "purpose.finding_leader",
+  "purpose.appointing",
+  "purpose.new_prospect",
+  "purpose.breach",
+  "purpose.duplicate_check",
+  "purpose.first_chair",
+  "purpose.import_rows",
+];
+
+/**
+ * Returns the function that gives a stored text in a language. It leaves other texts as they are.
+ * @param {string} wanted
+ */
+export async function loadTranslation(wanted = language) {
+  /** @type {(code: string) => Promise<Record<string, string>>} */
+  const load = async (code) => (await import(`./${code}.js`)).default;
+  const [own, english] = await Promise.all([load(wanted), load("en")]);
   const texts = new Map(Object.entries(catalogue).map(([key, text]) => [text, own[key]]));
+  for (const key of SAMTALS_PURPOSES) texts.set(english[key] ?? "", own[key]);
   return (/** @type {string} */ text) => texts.get(text) ?? text;
 }

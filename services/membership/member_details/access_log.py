@@ -151,6 +151,13 @@ def is_over_limit(session: Session, who: str, day: date) -> bool:
 
 
 def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:
-    """Return a page of access log entries for these member ids, newest first."""
-    statement = select(Access).where(Access.member_id.in_(ids), ~Access.is_withheld)
+    """Return a page of access log entries for these member ids, newest first.
+
+    An e-mail address is read at least once for each mail, and those entries would bury the others.
+    So each reader's readings for mail are represented by the latest.
+    """
+    shown_condition = Access.member_id.in_(ids) & ~Access.is_withheld
+    latest_for_mail = select(func.max(Access.id)).where(shown_condition, Access.what == "mail")
+    latest_condition = Access.id.in_(latest_for_mail.group_by(Access.who).correlate(None))
+    statement = select(Access).where(shown_condition, (Access.what != "mail") | latest_condition)
     return page(session, statement, (Access.id,), query)

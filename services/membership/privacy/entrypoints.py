@@ -128,7 +128,11 @@ class PrivacyEntrypoints(EntrypointsBase):
     def list_my_access_log(
         self, session: Session, tree: Tree, vault: Vault, query: AccessQuery
     ) -> Page[AccessResponse]:
-        """List who read the details of the member who has signed in, newest first."""
+        """List who read the details of the member who has signed in, newest first.
+
+        Of the readings of the e-mail address for sending mail, only the latest is listed. The
+        member's export has them all.
+        """
         page = accesses_to_member(session, _own_ids(session), query)
         return Page(describe_accesses(session, vault, tree, page.items), page.next)
 

@@ -41,6 +41,20 @@ def note(database: Database, member_id: UUID, **changes: str) -> None:
         log_access(session, members=[member_id], **entry)
 
 
+def test_readings_for_mail_are_listed_as_the_latest_and_exported_all(
+    database: Database, vault: Vault
+) -> None:
+    member_id = create_member(database, vault).id
+    note(database, member_id, who="service:mail", what="mail", purpose="First")
+    note(database, member_id, purpose="A call")
+    note(database, member_id, who="service:mail", what="mail", purpose="Latest")
+
+    with database.read_only() as session:
+        listed = accesses_to_member(session, [member_id], ALL).items
+        assert [entry.purpose for entry in listed] == ["Latest", "A call"]
+        assert len(export_accesses(session, vault, member_id)) == 3
+
+
 def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Client) -> None:
     person = people.fake_person()
     member_id = post_with_personal_data(membership, **person)

@@ -52,6 +52,7 @@ CONTENT_TYPES = {
 }
 FOLDER = Path(__file__).resolve().parents[3] / "web"
 WORKER = "screens/volunteer/worker.js"
+SIGN_IN_WORKER = "screens/sign_in/worker.js"
 VOLUNTEER_PAGE = "screens/volunteer/page.html"
 STANDALONE_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
 DEMO_PAGES = {"/demo/events": "demo/events/page.html", "/demo/catalogue": "demo/events/page.html"}
@@ -163,7 +164,7 @@ class WebFiles:
     def _read_body(self, path: Path, name: str) -> bytes:
         """Read a file and fill in its placeholders. An HTML page also gets the programme."""
         body = path.read_bytes()
-        if path.suffix in (".html", ".webmanifest") or name == WORKER:
+        if path.suffix in (".html", ".webmanifest") or name in (WORKER, SIGN_IN_WORKER):
             body = _fill_in(body.decode()).encode()
         if path.suffix == ".html":
             # The volunteers' page gets only the basics, without the goals, fees and so on.
@@ -185,6 +186,8 @@ class WebFiles:
             files[MAP.name] = RawResponse.tagged(
                 read_map(), CONTENT_TYPES[".json"], HEADERS, compress=True
             )
+        headers = {**HEADERS, "Service-Worker-Allowed": "/start"}
+        files[SIGN_IN_WORKER] = replace(files[SIGN_IN_WORKER], headers=headers)
         return files | {WORKER: _build_worker(files)}
 
 

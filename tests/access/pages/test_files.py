@@ -8,7 +8,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from services.access.pages.files import WORKER, load_web_files, text_of
+from services.access.pages.files import SIGN_IN_WORKER, WORKER, load_web_files, text_of
 from tests.conftest import System
 
 UTE = "screens/volunteer/page.html"
@@ -53,7 +53,7 @@ def test_pages_let_nothing_in_from_outside(embedded: System) -> None:
 
 def test_worker_caches_every_file_that_the_page_loads() -> None:
     cached = set(re.findall(r'"/web/([^"]+)"', text(WORKER)))
-    assert cached == files_of(UTE) - {UTE, WORKER}
+    assert cached == files_of(UTE) - {UTE, WORKER, SIGN_IN_WORKER}
 
 
 def test_the_page_for_volunteers_has_at_most_75_kb() -> None:

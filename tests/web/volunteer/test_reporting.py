@@ -396,6 +396,17 @@ def test_volunteer_sees_addresses_also_offline(phone: Phone, mode: str) -> None:
     check_at_end(phone.page)
 
 
+def test_canvass_link_opens_the_page_also_offline(phone: Phone) -> None:
+    state = "navigator.serviceWorker.getRegistration('/start').then((own) => own?.active?.state)"
+    eventually(lambda: phone.page.evaluate(state) == "activated", "the worker is active")
+    phone.proxy.cut()
+
+    phone.page.goto(f"{phone.address}/start#k={phone.link['token']}")
+
+    expect(phone.page.locator("h1")).to_have_text("0 samtal i dag")
+    assert phone.link["token"] not in phone.page.url
+
+
 def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 5", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Kajen", "entrances": entrances}

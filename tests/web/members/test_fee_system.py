@@ -137,3 +137,14 @@ def test_marking_as_paid_without_a_day_asks_for_one(page: Page, embedded: System
     click(page, "Markera betald: Sune Sen")
     click(page.get_by_role("dialog"), "Spara")
     expect(page.get_by_role("alert")).to_contain_text("Avgiften betald till")
+
+
+def test_mistyped_year_is_refused_at_a_field(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=61)))
+    sign_in(page, embedded, "treasurer", unit, paid_until=str(today()))
+    page.goto("/fees")
+    page.get_by_label("En ny betalning gäller till").fill(f"{today().year}7-12-31")
+    click(page, "Markera betald: Sune Sen")
+    click(page.get_by_role("dialog"), "Spara")
+    expect(page.get_by_role("alert")).to_contain_text(f"{today().year + 10} eller tidigare")

@@ -17,12 +17,16 @@ import { t } from "../texts/index.js";
 /** Members see this in the log of who has read their details. */
 export const FEES_PURPOSE = storedText("purpose.fees");
 const NOVEMBER_AND_DECEMBER_DAYS = 61;
+/** The server refuses a later day, as a typing error. */
+const LAST_PAYABLE_DAY = `${Number(today().slice(0, 4)) + 10}-12-31`;
 
 /**
  * The day until which a row's button records a payment. The officer can change it in `renderPaidUntilField`, above the table.
  * It starts as the end of this year, or of the next in November and December, when payments are usually for that.
  */
 let chosenPaidUntil = `${addDays(today(), NOVEMBER_AND_DECEMBER_DAYS).slice(0, 4)}-12-31`;
+/** Whether the field holds a whole day, from today until `LAST_PAYABLE_DAY`. */
+let isChosenDayValid = true;
 
 /** @type {(unit: string, member_id: string) => Promise<Fee | undefined>} */
 const fetchFee = async (unit, member_id) =>
@@ -46,7 +50,9 @@ async function savePayment(shown, day) {
   const set = (body) =>
     put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose: FEES_PURPOSE });
   const saved = await shown.send((revision) => set({ paid_until: day, revision }));
-  const successMessage = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
+  const successMessage = saved.paid_until
+    ? t("fees.recorded", { name, day: formatDay(saved.paid_until) })
+    : t("fees.removed", { name });
   const undo = () => set({ paid_until: before, revision: saved.revision });
   if (!saved.awaits_reinstatement) return { successMessage, undo, rowId: id };
   const reinstateButton = button(t("fees.reinstate"), () => runMutation(() => reinstate(member)), {
@@ -84,6 +90,7 @@ export function openFeeForm(member, suggestedDay) {
     type: "date",
     value: suggestedDay,
     min: earliestDay(member.joined_on),
+    max: LAST_PAYABLE_DAY,
     // Emptying the field removes the payment. A field that opens empty must not do that.
     isOptional: Boolean(member.paid_until && suggestedDay),
     errorMessage: t("person.paid_invalid"),
@@ -116,11 +123,12 @@ export function openFeeForm(member, suggestedDay) {
 
 /**
  * Records a payment with one tap, except where the form is needed. A payment confirms an unconfirmed member, which
- * cannot be undone, so the form warns of that first. The form also lets the officer check a day in the past.
+ * cannot be undone, so the form warns of that first. The form also lets the officer check a day in the past, or correct
+ * a mistyped year.
  * @param {Fee} member
  */
 export function recordPayment(member) {
-  const needsForm = !member.is_confirmed || chosenPaidUntil < today();
+  const needsForm = !member.is_confirmed || !isChosenDayValid;
   if (needsForm) return openFeeForm(member, chosenPaidUntil);
   return runMutation(() => savePayment(shownFee(member), chosenPaidUntil));
 }
@@ -131,7 +139,7 @@ export async function findAndOpenFee(unit) {
   if (!hit) return;
   await runMutation(async () => {
     const member = await fetchFee(unit, hit.id);
-    if (!member) return { successMessage: t("fees.not_listed") };
+    if (!member) return { successMessage: t("fees.not_listed"), isIncomplete: true };
     const laterDay = chosenPaidUntil > (member.paid_until ?? "") ? chosenPaidUntil : member.paid_until;
     openFeeForm(member, laterDay);
     return undefined;
@@ -141,7 +149,8 @@ export async function findAndOpenFee(unit) {
 /** @param {Event & {target: HTMLInputElement}} event */
 function chooseDay(event) {
   chosenPaidUntil = event.target.value;
+  isChosenDayValid = event.target.validity.valid;
 }
 
 export const renderPaidUntilField = () => html`<label class="buttons"><span class="soft">${t("fees.day")}</span>
-  <input class="ds-input day" type="date" min=${today()} .value=${chosenPaidUntil} @input=${chooseDay}></label>`;
+  <input class="ds-input day" type="date" required min=${today()} max=${LAST_PAYABLE_DAY} .value=${chosenPaidUntil} @input=${chooseDay}></label>`;

@@ -73,6 +73,29 @@ def test_home_fits_on_one_phone_screen_with_readable_text(page: Page, embedded: 
     check_accessibility(page)
 
 
+def test_home_shows_own_signups_although_other_activities_come_first(
+    page: Page, embedded: System
+) -> None:
+    unit = unused_branch()
+    member = sign_in(page, embedded, "member", unit)
+    embedded.settle()
+    for days, title in enumerate(["Fika", "Torgmöte", "Min cirkel", "Min dörrkväll"], 1):
+        start = now() + timedelta(days=days)
+        times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}
+        body = {"unit": unit, "kind": "theme_meeting", "mode": "physical", "place": "Ugglan"}
+        activity = ok(
+            embedded.call("POST", "campaign", "/activities", {**body, **times, "title": title})
+        )
+        if title.startswith("Min"):
+            ok(member.call("POST", "campaign", "/me/signups", {"activity_id": activity["id"]}))
+
+    page.goto("/me")
+
+    rows = page.get_by_role("listitem")
+    expect(rows.filter(has_text="Anmäld")).to_contain_text(["Min cirkel", "Min dörrkväll"])
+    expect(rows.get_by_role("button", name="Jag kommer")).to_have_count(1)
+
+
 def test_report_counts_and_can_be_undone(page: Page, embedded: System) -> None:
     unit = unused_branch()
     sign_in(page, embedded, "member", unit)

@@ -13,7 +13,7 @@
  * 1. an unpaid fee, and the member's next step, such as a course;
  * 2. news: a consultation (a ballot among the members) that the member can answer, and a board's recent answer to a
  *    consultation or to the member's proposal;
- * 3. the next activities;
+ * 3. the next activities that the member has signed up for, and the next of the others;
  * 4. an invitation to host an activity of their own;
  * 5. something to share with a friend.
  */
@@ -47,7 +47,10 @@ await loadStyles(new URL("home.css", import.meta.url));
 /** @typedef {Campaign["OwnQuestionResponse"]} Consultation */
 /** @typedef {Parameters<typeof itemList>[0][number]} Row */
 
-/** News and activities share this many rows. But even if news fills them all, one activity is added. */
+/**
+ * News and activities share this many rows. But the member's own sign-ups can always have as many, and there is always
+ * room for one other activity.
+ */
 const SHARED_ROWS = 2;
 
 /**
@@ -89,6 +92,19 @@ function selectActivities(activities, ledActivities) {
 }
 
 /**
+ * Returns the activities that get a row, soonest first.
+ *
+ * @param {Activity[]} activities
+ * @param {number} newsCount
+ */
+function fitActivities(activities, newsCount) {
+  const own = activities.filter((activity) => activity.signup).slice(0, SHARED_ROWS);
+  const roomForOthers = Math.max(1, SHARED_ROWS - newsCount - own.length);
+  const others = activities.filter((activity) => !activity.signup).slice(0, roomForOthers);
+  return activities.filter((activity) => own.includes(activity) || others.includes(activity));
+}
+
+/**
  * Starts to load rows 2 to 5 of the list, and returns the function that renders it. The caller supplies the first rows.
  *
  * @param {{value: Campaign["LedActivity"][] | undefined}} ledActivities
@@ -105,9 +121,8 @@ function createListCard(ledActivities) {
     const allNewsRows = [...consultationRows(allConsultations), ...buildAnswerRows(allConsultations)];
     const newsRows = allNewsRows.slice(0, SHARED_ROWS);
 
-    const roomForActivities = Math.max(1, SHARED_ROWS - newsRows.length);
     const nextActivities = selectActivities(activities.value ?? [], ledActivities.value ?? []);
-    const activityRows = nextActivities.slice(0, roomForActivities).map(shortRow);
+    const activityRows = fitActivities(nextActivities, newsRows.length).map(shortRow);
     const hostingRows = hostRows(hosting.value);
 
     // Below the list comes "Loading", an error, or a note that there is no activity to attend or to host.

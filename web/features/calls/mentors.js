@@ -48,7 +48,7 @@ export class MentorField {
     const { value: chosen, set } = fields.state("mentor_id", /** @type {Membership["Mentor"] | null} */ (null));
     // A new tab keeps what is typed into the call's form.
     const add = html`<a href=${buildUrl("/roles/tasks", { list: "mentors" })} target="_blank">${t("calls.mentor_add")}</a>`;
-    const hint = chosen ? t("mentors.tell") : this.#hasNone ? html`${t("calls.mentor_none")} ${add}` : null;
+    const hint = chosen ? t("mentors.is_mailed") : this.#hasNone ? html`${t("calls.mentor_none")} ${add}` : null;
     const field = fields.declare("mentor_id", t("calls.mentor"), {
       isOptional: true,
       hint,

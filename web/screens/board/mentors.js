@@ -112,7 +112,7 @@ async function addMentee({ member_id: mentor_id, unit, name }) {
     const body = { id: newId(), mentor_id, mentee_id: mentee.id, unit: mentee.unit, started_on: today() };
     await post("/membership/mentorships", { body });
     const started = t("mentors.started", { mentor: displayName(name), mentee: displayName(mentee.contact.name) });
-    const successMessage = `${started} ${t("mentors.tell")}`;
+    const successMessage = `${started} ${t("mentors.is_mailed")}`;
     // The undo ends the mentorship on its first day, so that it is never counted.
     return { successMessage, undo: () => endMentorship(body.id, body.started_on) };
   }, formatRefusal);

@@ -243,7 +243,7 @@ export default {
   "reorganise.created": "{name} is created.",
   "reorganise.merge": "Merge",
   "reorganise.merge_consequence":
-    "{name} closes today. Its members, its prospects, the units below it and its coming activities and courses move to {other}. Its roles, tasks and mentorships end, and its board meetings are cancelled. Areas for door-knocking do not move. Earlier figures stay as they are. This cannot be undone.",
+    "{name} closes today. Its members, prospects and units move to {other}, and so do its coming activities and courses, areas for door-knocking, workplaces, petitions and proposals. Its roles, tasks and mentorships end, and its board meetings are cancelled. Its campaigns, consultations and earlier figures stay with {name}. This cannot be undone.",
   "reorganise.merge_forbidden":
     "One of the members holds a role that you cannot appoint. Ask the leadership of {party.the} to merge the units.",
   "reorganise.merge_into": "Which unit takes over {name}?",

@@ -242,7 +242,7 @@ export default {
   "reorganise.created": "{name} har skapats.",
   "reorganise.merge": "Slå ihop",
   "reorganise.merge_consequence":
-    "{name} läggs ner i dag. Medlemmar, intresserade, underliggande enheter och kommande möten och kurser flyttas till {other}. Enhetens uppdrag och mentorskap avslutas, och dess styrelsemöten ställs in. Områden för dörrknackning följer inte med. Tidigare siffror ändras inte. Det går inte att ångra.",
+    "{name} läggs ner i dag. Medlemmar, intresserade och underliggande enheter flyttas till {other}, liksom kommande möten och kurser, områden för dörrknackning, arbetsplatser, upprop och förslag. Enhetens uppdrag och mentorskap avslutas, och dess styrelsemöten ställs in. Kampanjer, rådslag och tidigare siffror stannar hos {name}. Det går inte att ångra.",
   "reorganise.merge_forbidden":
     "En av medlemmarna har ett uppdrag som du inte kan tillsätta. Be ledningen för {party.the} att slå ihop enheterna.",
   "reorganise.merge_into": "Vilken enhet tar över {name}?",

@@ -20,6 +20,7 @@ import { programme } from "../texts/programme.js";
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 import { get } from "./client.js";
 import { ApiError, isTokenRefusal, send } from "./requests.js";
+import { browserStorage, tabStorage } from "./storage.js";
 import {
   claimsOf,
   continueGrant,
@@ -78,7 +79,7 @@ function storeLinkToken() {
   if (token === null) return;
   history.replaceState(null, "", location.pathname + location.search);
   // Drop any punctuation that a mail program has taken for a part of the link.
-  sessionStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
+  tabStorage.setItem("token", token.replace(/[^\w-]+$/, ""));
 }
 
 /**
@@ -86,7 +87,7 @@ function storeLinkToken() {
  * @returns {Promise<Session | null>}
  */
 async function shareLinkSession() {
-  const token = sessionStorage.getItem("token");
+  const token = tabStorage.getItem("token");
   if (!token) return null;
   try {
     useShareLinkToken(token);
@@ -101,7 +102,7 @@ async function shareLinkSession() {
     const isMalformed = error instanceof SyntaxError || error instanceof DOMException;
     const isRefused = error instanceof ApiError;
     if (!isMalformed && !isRefused) throw error;
-    sessionStorage.removeItem("token");
+    tabStorage.removeItem("token");
     return null;
   }
 }
@@ -144,8 +145,8 @@ export const isSelf = (memberId) => pinned?.member_id === memberId;
  * @param {string} unitCode
  */
 export function rememberActingUnit(unitCode) {
-  sessionStorage.setItem(ACTING_UNIT_KEY, unitCode);
-  localStorage.setItem(ACTING_UNIT_KEY, unitCode);
+  tabStorage.setItem(ACTING_UNIT_KEY, unitCode);
+  browserStorage.setItem(ACTING_UNIT_KEY, unitCode);
 }
 
 /**
@@ -197,7 +198,7 @@ export async function openSession(route, urlUnitCode) {
   storeLinkToken();
   let grant;
   try {
-    const lastUnitCode = sessionStorage.getItem(ACTING_UNIT_KEY) ?? localStorage.getItem(ACTING_UNIT_KEY);
+    const lastUnitCode = tabStorage.getItem(ACTING_UNIT_KEY) ?? browserStorage.getItem(ACTING_UNIT_KEY);
     const lastUsed = await renewGrant(lastUnitCode);
     grant = await chooseGrant(lastUsed, route, urlUnitCode);
   } catch (error) {
@@ -205,7 +206,7 @@ export async function openSession(route, urlUnitCode) {
     throw error;
   }
   pinGrant(grant);
-  sessionStorage.setItem(ACTING_UNIT_KEY, grant.unit ?? "");
+  tabStorage.setItem(ACTING_UNIT_KEY, grant.unit ?? "");
   return sessionOf(grant);
 }
 
@@ -301,7 +302,7 @@ document.addEventListener("visibilitychange", watchSession);
 // The person has signed out in another tab.
 signOutChannel?.addEventListener("message", () => {
   if (!pinned) return;
-  sessionStorage.clear();
+  tabStorage.clear();
   forgetUnsaved();
   location.replace("/start");
 });

@@ -36,8 +36,16 @@ export let shownLog = EMPTY_LOG;
  */
 export let storageStatus = "missing";
 
-/** @type {(Change & {id: string})[]} */
-const unstoredChanges = JSON.parse(sessionStorage.getItem(UNSTORED_KEY) ?? "[]");
+/** @returns {(Change & {id: string})[]} */
+function readBackUp() {
+  try {
+    return JSON.parse(sessionStorage.getItem(UNSTORED_KEY) ?? "[]");
+  } catch {
+    return []; // The browser blocks storage.
+  }
+}
+
+const unstoredChanges = readBackUp();
 let unstoredChangesSurviveReload = true;
 let latestSync = Promise.resolve();
 /** The id of the latest tap that was made in this tab. */
@@ -155,9 +163,10 @@ for (const type of ["click", "change", "visibilitychange"]) {
 export function reloadIfDatabaseIsLost() {
   if (storageStatus !== "lost") return;
   backUpUnstoredChanges();
+  if (!unstoredChangesSurviveReload) return;
   const reloadedAt = Number(sessionStorage.getItem(RELOADED_AT_KEY));
   const mayBeLoop = !hasBeenUsed && Date.now() - reloadedAt < MIN_MS_BETWEEN_RELOADS;
-  if (!unstoredChangesSurviveReload || mayBeLoop) return;
+  if (mayBeLoop) return;
   sessionStorage.setItem(RELOADED_AT_KEY, String(Date.now()));
   location.reload();
 }

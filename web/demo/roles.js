@@ -10,6 +10,7 @@
  */
 
 import { randomId, send } from "../api/requests.js";
+import { browserStorage } from "../api/storage.js";
 import { forgetPerson } from "../api/visitor.js";
 import { t } from "../texts/demo/index.js";
 import { formatPercent } from "../texts/formats.js";
@@ -177,11 +178,11 @@ async function signIn(roleName, unit) {
   const { token: volunteerToken } = await send("/access/demo-roles/sign-in", { role: roleName, unit });
   // Each volunteer's device is given an area of doors. With the same id, a returning visitor gets the same area, and
   // does not use up the free ones.
-  const deviceId = localStorage.getItem("demo_device") ?? randomId();
-  localStorage.setItem("demo_device", deviceId);
+  const deviceId = browserStorage.getItem("demo_device") ?? randomId();
+  browserStorage.setItem("demo_device", deviceId);
   if (volunteerToken) await send("/access/sessions", { token: volunteerToken, id: deviceId });
   await deleteStoredData();
   // Under this key, `api/session.js` remembers in which unit the previous person chose to act.
-  localStorage.removeItem("role");
+  browserStorage.removeItem("role");
   forgetPerson();
 }

@@ -4,8 +4,19 @@ import { programme } from "./programme.js";
 
 const { languages, language_names, locales } = programme;
 
+/** The language that the user has chosen, null if they have not, and undefined if the browser blocks storage. */
+function readChoice() {
+  try {
+    return localStorage.getItem("lang");
+  } catch {
+    return undefined;
+  }
+}
+
+const choice = readChoice();
+
 // A user who knows none of the languages most likely knows English.
-const wishes = [localStorage.getItem("lang"), ...navigator.languages, "en"].map((tag) => tag?.split("-")[0]);
+const wishes = [choice, ...navigator.languages, "en"].map((tag) => tag?.split("-")[0]);
 
 export const language =
   wishes.flatMap((wish) => languages.filter((languageCode) => languageCode === wish))[0] ?? languages[0];
@@ -14,8 +25,9 @@ document.documentElement.lang = language;
 
 const next = languages[languages.indexOf(language) + 1] ?? languages[0];
 
-/** The language that the switch leads to. A programme with one language has no switch. */
-export const nextLanguage = next === language ? null : { code: next, name: language_names[next] };
+/** The language that the switch leads to. There is none with one language, or if a choice cannot be stored. */
+export const nextLanguage =
+  next === language || choice === undefined ? null : { code: next, name: language_names[next] };
 
 /** Reloads the page in the next language. */
 export function switchLanguage() {

@@ -6,6 +6,7 @@
 /** @import { Content } from "../types.js" */
 /** @import { Dialog } from "./dialog.js" */
 import { hasUnansweredWrite } from "../api/attempts.js";
+import { carryMessage, takeCarriedMessage } from "../api/storage.js";
 import { forgetUnsaved } from "../api/unsaved.js";
 import { t } from "../texts/common/index.js";
 import { isOpen, topDialog } from "./dialog.js";
@@ -21,12 +22,10 @@ import { rerender } from "./render.js";
  * @property {boolean} [isUpdating]
  */
 
-/** The key under which `navigateWithToast` stores a toast for the next page. */
-const CARRIED_TOAST_KEY = "toast";
+const carriedMessage = takeCarriedMessage();
 
 /** @type {Toast | null} */
-let current = sessionStorage.getItem(CARRIED_TOAST_KEY) ? { text: sessionStorage.getItem(CARRIED_TOAST_KEY) } : null;
-sessionStorage.removeItem(CARRIED_TOAST_KEY);
+let current = carriedMessage ? { text: carriedMessage } : null;
 /**
  * The note's `summary` names nobody, so it can be carried to the next page.
  * @type {{summary: string, details: Content} | null}
@@ -96,7 +95,7 @@ export function restoreFocus() {
  * @returns {Promise<never>}
  */
 export function navigateWithToast(url, text) {
-  sessionStorage.setItem(CARRIED_TOAST_KEY, `${earlierNote?.summary ?? ""} ${text}`.trim());
+  carryMessage(`${earlierNote?.summary ?? ""} ${text}`.trim());
   forgetUnsaved();
   location.assign(url);
   return new Promise(() => {});

@@ -10,7 +10,7 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.controls import expect_toast, press
+from tests.web.controls import asked_about_input, expect_toast, press
 from tests.web.menus import choose_more
 from tests.web.steps.activities import call, plan_activity
 from tests.web.steps.mailbox import messages_about, recipients
@@ -180,6 +180,28 @@ def test_mailing_to_participants_says_whom_it_leaves_out(page: Page, embedded: S
     expect_toast(page, "Utskicket har startat.")
     embedded.settle_mail()
     assert recipients(embedded, "Ta med ficklampa") == [seated.email]
+
+
+def test_reloaded_draft_is_not_sent_without_its_files(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "secretary", unused_branch())
+    embedded.settle()
+    page.goto("/mailings/new")
+    write(page, "Med bilagor")
+    files = page.locator(".files li")
+    for count, name in enumerate(["Kallelse.pdf", "Budget.pdf"], 1):
+        attach(page, name, b"%PDF-1.4")
+        expect(files).to_have_count(count)
+    with asked_about_input(page, discard=True):
+        page.reload()
+
+    expect(files).to_contain_text(["Kallelse.pdf Bifoga den igen", "Budget.pdf Bifoga den igen"])
+    press(page, "Skicka …")
+    expect(page.get_by_role("alert")).to_contain_text("Bifoga dem igen, eller ta bort dem")
+    attach(page, "Kallelse.pdf", b"%PDF-1.4")
+    press(page, "Ta bort: Budget.pdf")
+    expect(files).to_have_count(1)
+    press(page, "Skicka …")
+    expect(page.get_by_role("dialog")).to_contain_text("Kallelse.pdf.")
 
 
 def test_mailing_without_any_e_mail_asks_about_letters(page: Page, embedded: System) -> None:

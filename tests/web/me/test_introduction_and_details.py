@@ -175,6 +175,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     check_accessibility(page)
     press_action(page, "Byt e-postadress")
     page.wait_for_url("/start?next=*")
+    expect(page.get_by_role("alert")).to_contain_text("Din e-postadress är bytt")
     ask_for_code(page, email)
     enter_sign_in_code(page, code_sent_to(embedded, email))
     expect(page.locator(".description-list")).to_contain_text(email)

@@ -3,6 +3,7 @@
 /** @import { Resource } from "../../ui/resource.js" */
 /** @import { Scoreboard } from "./goal_card.js" */
 import { get } from "../../api/client.js";
+import { browserStorage } from "../../api/storage.js";
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { rerender } from "../../ui/render.js";
@@ -14,7 +15,7 @@ const SCOREBOARD_INTERVAL_MS = 2000;
 const PAUSED_STORAGE_KEY = "goals_paused";
 
 /** Figures that change by themselves can be paused (WCAG 2.2.2). The device keeps the choice for every screen with goals. */
-const isPaused = () => localStorage.getItem(PAUSED_STORAGE_KEY) === "true";
+const isPaused = () => browserStorage.getItem(PAUSED_STORAGE_KEY) === "true";
 
 /**
  * Runs a task again and again, with a pause after each run.
@@ -59,7 +60,7 @@ export function createDependentLoader(fetchValue) {
 }
 
 function togglePause() {
-  localStorage.setItem(PAUSED_STORAGE_KEY, String(!isPaused()));
+  browserStorage.setItem(PAUSED_STORAGE_KEY, String(!isPaused()));
   rerender();
 }
 

@@ -9,7 +9,7 @@ import { formatInstant, instantOf } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
 import { html, nothing } from "../../ui/html.js";
-import { button } from "../../ui/layout.js";
+import { button, tag } from "../../ui/layout.js";
 import { rerender } from "../../ui/render.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { createReplyNotice } from "./contact_address.js";
@@ -93,15 +93,43 @@ export class MessageFields {
    * @type {string[]}
    */
   #refusals = [];
+  /**
+   * The names of the draft's files, which are too large to keep over a reload. Nothing is sent until the writer has
+   * attached each of them again, or removed it.
+   * @type {string[]}
+   */
+  #lostNames;
 
   /**
    * @param {string} unit The unit that writes.
-   * @param {{text?: string, time?: string | undefined, onChange?: () => void}} draft What the fields hold at first.
+   * @param {{text?: string, time?: string | undefined, fileNames?: string[] | undefined, onChange?: () => void}} draft
+   *   What the fields hold at first.
    *   `time` is when to send, such as `2026-09-22T18:00` in the programme's time zone.
    */
   constructor(unit, draft = {}) {
     this.draft = draft;
+    this.#lostNames = draft.fileNames ?? [];
     this.renderReplyNotice = createReplyNotice(unit);
+  }
+
+  /**
+   * The names of the message's files, for a draft to keep.
+   * @param {Values} values
+   */
+  fileNames(values) {
+    return [...filesIn(values).map(({ name }) => name), ...this.#lostNames];
+  }
+
+  /** @param {string} name */
+  #forgetLostFile(name) {
+    this.#lostNames = this.#lostNames.filter((lostName) => lostName !== name);
+    this.draft.onChange?.();
+    rerender();
+  }
+
+  /** Throws ValidationError if the message would go without one of the draft's files. */
+  checkFiles() {
+    if (this.#lostNames.length) throw new ValidationError({ files: t("mailings.files_lost") });
   }
 
   /** @type {(fields: Fields, input: HTMLInputElement) => Promise<void>} */
@@ -110,6 +138,7 @@ export class MessageFields {
     for (const file of [...(input.files ?? [])]) {
       const cause = await tryToAttach(fields, file);
       if (cause) this.#refusals.push(describeRefusal(file.name, cause));
+      else this.#forgetLostFile(file.name);
     }
     input.value = "";
     rerender();
@@ -144,13 +173,20 @@ export class MessageFields {
     const remove = (removed) => {
       this.#refusals = [];
       files.set(files.value.filter((file) => file !== removed));
+      this.draft.onChange?.();
     };
+    /** @param {string} name */
+    const renderLostRow = (
+      name,
+    ) => html`<li><span class="anywhere">${name} ${tag(t("mailings.files_attach_again"), "warning")}</span>
+      ${button(t("mailings.files_remove"), () => this.#forgetLostFile(name), { variant: "tertiary", ariaContext: name })}</li>`;
     /** @param {File} file */
     const renderRow = (file) => html`<li><span class="anywhere">${describeFile(file)}</span>
       ${button(t("mailings.files_remove"), () => remove(file), { variant: "tertiary", ariaContext: file.name })}</li>`;
+    const rows = [...files.value.map(renderRow), ...this.#lostNames.map(renderLostRow)];
     return html`<fieldset class="choices files" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
       <legend class="ds-label">${field.label}</legend>${field.hint}
-      ${files.value.length ? html`<ul>${files.value.map(renderRow)}</ul>` : nothing}
+      ${rows.length ? html`<ul>${rows}</ul>` : nothing}
       ${field.error}
       ${this.#refusals.map((text) => html`<p class="ds-validation-message anywhere" role="alert">${text}</p>`)}
       <input id="${field.id}-input" type="file" multiple hidden accept=${ACCEPT} @change=${() => this.#attachChosenFiles(fields, input())}>

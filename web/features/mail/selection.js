@@ -17,6 +17,7 @@
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { limits } from "../../api/limits/mail.js";
+import { tabStorage } from "../../api/storage.js";
 import { withLabels } from "../../texts/names.js";
 import { FIRST_LEADER, ROLES, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { html, nothing } from "../../ui/html.js";
@@ -106,7 +107,7 @@ export function describeLetters(audience, selection) {
 }
 
 /**
- * Returns the key under which `sessionStorage` has this user's draft of a mailing. `subject` is their member id.
+ * Returns the key under which `tabStorage` has this user's draft of a mailing. `subject` is their member id.
  * @param {Session} session
  */
 export const draftKey = (session) => `mailing:${session.subject}`;
@@ -119,9 +120,9 @@ export const draftKey = (session) => `mailing:${session.subject}`;
  * @param {LeftOut[]} leftOut The form shows these beside the selection.
  */
 export function openMailingForm(session, unit, selection, leftOut = []) {
-  const draft = JSON.parse(sessionStorage.getItem(draftKey(session)) ?? "{}");
+  const draft = JSON.parse(tabStorage.getItem(draftKey(session)) ?? "{}");
   delete draft.customSelection; // The form has kept it from an earlier visit.
-  sessionStorage.setItem(draftKey(session), JSON.stringify({ ...draft, selection, leftOut }));
+  tabStorage.setItem(draftKey(session), JSON.stringify({ ...draft, selection, leftOut }));
   location.assign(buildUrl("/mailings/new", { unit }));
 }
 

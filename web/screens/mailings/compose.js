@@ -17,6 +17,7 @@
 import { lookUp, post } from "../../api/client.js";
 import { limits } from "../../api/limits/mail.js";
 import { hasErrorCode } from "../../api/requests.js";
+import { tabStorage } from "../../api/storage.js";
 import { MessageFields } from "../../features/mail/message_fields.js";
 import {
   choiceOf,
@@ -54,6 +55,7 @@ await loadStyles(new URL("mailings.css", import.meta.url));
  * @property {string} subject
  * @property {string} text
  * @property {string} [time]
+ * @property {string[]} [fileNames]
  */
 
 /** The value that stands for the custom selection among the named lists. */
@@ -85,7 +87,7 @@ function renderLeftOut(leftOut) {
 }
 
 /**
- * The form and its draft, which is kept in `sessionStorage` so that it survives a reload. A reload makes the page forget
+ * The form and its draft, which is kept in `tabStorage` so that it survives a reload. A reload makes the page forget
  * a request that has got no answer. So the draft keeps that request's id, and the server does not send the mailing twice.
  */
 class Composer {
@@ -93,7 +95,7 @@ class Composer {
   constructor({ session, unit }) {
     this.unit = unit;
     this.storageKey = draftKey(session);
-    const stored = JSON.parse(sessionStorage.getItem(this.storageKey) ?? "{}");
+    const stored = JSON.parse(tabStorage.getItem(this.storageKey) ?? "{}");
     /**
      * The draft as it was when the page was loaded.
      * @type {Draft}
@@ -104,8 +106,8 @@ class Composer {
     const { interest, competence } = this.draft.customSelection ?? {};
     /** The names of interests and competences, with which the custom selection is described. */
     this.vocabulary = createResource(async () => (interest || competence ? fetchVocabulary() : []));
-    const { text, time } = this.draft;
-    this.message = new MessageFields(unit.code, { text, time, onChange: () => this.#storeDraft() });
+    const { text, time, fileNames } = this.draft;
+    this.message = new MessageFields(unit.code, { text, time, fileNames, onChange: () => this.#storeDraft() });
     /** @type {Form} */
     this.form = new Form({
       fields: (fields) => this.#renderFields(fields),
@@ -135,8 +137,13 @@ class Composer {
   #storeDraft() {
     const { values } = this.form;
     const typed = { subject: values.get("subject"), text: values.get("text"), time: values.get("send_at") };
-    const draft = { ...this.draft, ...typed, selection: this.#selectionIn(values) };
-    sessionStorage.setItem(this.storageKey, JSON.stringify(draft));
+    const draft = {
+      ...this.draft,
+      ...typed,
+      fileNames: this.message.fileNames(values),
+      selection: this.#selectionIn(values),
+    };
+    tabStorage.setItem(this.storageKey, JSON.stringify(draft));
   }
 
   #onSelect() {
@@ -232,6 +239,7 @@ class Composer {
 
   /** @param {Values} values */
   async #send(values) {
+    this.message.checkFiles();
     const isConfirmed = await this.#confirmSending(values);
     if (!isConfirmed) throw new CancelledError();
     const id = this.draft.id ?? values.id;
@@ -245,7 +253,7 @@ class Composer {
       this.#storeSentId(undefined);
       throw new ValidationError({ id: t("mailings.already_sent") });
     }
-    sessionStorage.removeItem(this.storageKey);
+    tabStorage.removeItem(this.storageKey);
     const successMessage = this.message.describeSending(values, t("mailings.send_done"));
     return { successMessage, goTo: buildUrl(`/mailings/${id}`) };
   }

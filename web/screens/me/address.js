@@ -12,6 +12,7 @@ import { post } from "../../api/client.js";
 import { watchMail } from "../../api/mail_status.js";
 import { ServiceUnavailableError } from "../../api/requests.js";
 import { forgetSession } from "../../api/session.js";
+import { carryMessage } from "../../api/storage.js";
 import { openDialog } from "../../ui/dialog.js";
 import { ValidationError } from "../../ui/errors.js";
 import { Form, openFormDialog } from "../../ui/form.js";
@@ -57,12 +58,13 @@ function watchForDelayedCode(me) {
 }
 
 /**
- * Opens the sign-in page, which leads back to the member's details.
+ * Opens the sign-in page, which confirms the change, and leads back to the member's details.
  *
  * @returns {Promise<never>} Never resolves, so that the form stays busy until the browser has left the page.
  */
 async function signInAgain() {
   await forgetSession();
+  carryMessage(t("me.address_changed_sign_in"));
   location.replace("/start?next=%2Fme%2Fdetails");
   return new Promise(() => {});
 }
@@ -110,7 +112,7 @@ export function openCodeDialog(session, me, { sentTo, codeFromLink }) {
       const saved = await post("/membership/me/address/confirm", { body: { code: digits } });
       if (saved.email === me.email) return { successMessage: t("me.address_confirmed") };
       if (changeEndsSession) return signInAgain();
-      return { successMessage: t("me.address_changed") };
+      return { successMessage: t("me.address_changed", { email: saved.email ?? "" }) };
     },
   });
 }

@@ -4,14 +4,16 @@ import { initialLinkFetch, token } from "../../canvass/link.js";
 import { refreshLogo } from "../../canvass/logo.js";
 import { t } from "../../texts/start/index.js";
 import { showLink } from "./canvass.js";
-import { showOffline, updatePage } from "./shell.js";
+import { showBlockedCookies, showOffline, updatePage } from "./shell.js";
 
 document.title = `${t("start.title")} – Samtal`;
 document.body.replaceChildren();
 addEventListener("hashchange", () => location.reload());
 // Back from the provider's page, the buttons work again.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
-if (token === undefined) {
+if (!navigator.cookieEnabled) {
+  showBlockedCookies();
+} else if (token === undefined) {
   await import("./person/page.js").then(
     ({ showSignIn }) => showSignIn(),
     () => showOffline(() => location.reload()),

@@ -81,12 +81,15 @@ export const renderUnusableLink = (title, explanation) => html`<section class="c
   <a href="/start">${t("link.other_ways")}</a>
 </section>`;
 
+/** @param {Notice} notice */
+const showOnlyNotice = (notice) =>
+  updatePage({ view: () => html`<h1>${t("start.title")}</h1>${renderNotice()}`, notice });
+
 /** @param {() => unknown} retry */
-export const showOffline = (retry) =>
-  updatePage({
-    view: () => html`<h1>${t("start.title")}</h1>${renderNotice()}`,
-    notice: { text: t("problem.offline"), retry },
-  });
+export const showOffline = (retry) => showOnlyNotice({ text: t("problem.offline"), retry });
+
+/** A session is a cookie, so a code or an invitation would be used up for nothing. */
+export const showBlockedCookies = () => showOnlyNotice({ text: t("problem.cookies"), retry: () => location.reload() });
 
 /**
  * Returns the words for a unit (a part of the party) in a sentence such as "Go on knocking on doors in …".

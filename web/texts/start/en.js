@@ -12,6 +12,8 @@ export default {
   "link.ended": "The link has expired. Ask for a new one.",
   "link.revoked": "The link was withdrawn. Ask for a new one.",
   "problem.offline": "The page cannot reach the server.",
+  "problem.cookies":
+    "You cannot sign in, because your browser blocks cookies. Allow them for this site in its settings.",
   "problem.incomplete": "The link is incomplete. Copy all of it, and open it again.",
   "problem.send_first": {
     one: "{count} report from {unit} is not sent yet. Wait until it is, then start.",

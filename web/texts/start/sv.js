@@ -12,6 +12,8 @@ export default {
   "link.ended": "Länken har slutat gälla. Be om en ny.",
   "link.revoked": "Länken är avstängd. Be om en ny.",
   "problem.offline": "Sidan får ingen kontakt med servern.",
+  "problem.cookies":
+    "Du kan inte logga in, eftersom webbläsaren blockerar kakor. Tillåt dem för den här webbplatsen i inställningarna.",
   "problem.incomplete": "Länken är ofullständig. Kopiera hela länken och öppna den igen.",
   "problem.send_first": {
     one: "{count} rapport från {unit} är inte skickad än. Vänta tills den är det, och börja sedan.",

@@ -47,7 +47,10 @@ export default {
     "“{name}” is a kind of file that could be a program. Save it as a PDF, and attach that instead.",
   "mailings.file.unreadable": "“{name}” cannot be read. Close it in other programs, and attach it again.",
   "mailings.files_add": "Attach files",
+  "mailings.files_attach_again": "Attach it again",
   "mailings.files_hint": "PDF, pictures or office documents, 5 MB in all.",
+  "mailings.files_lost":
+    "The draft could not keep its files when the page was left. Attach them again, or remove them.",
   "mailings.files_remove": "Remove",
   "mailings.files_summary": "Files: {names}.",
   "mailings.format.bold": "Bold",

@@ -126,7 +126,7 @@ export default {
   "me.access.export": "Exported",
   "me.access.history": "Read your history",
   "me.access.list": "Saw you in a list",
-  "me.access.mail": "Sent mail",
+  "me.access.mail": "Last read your e-mail address, to send you mail",
   "me.bounced":
     "Mail to {email} has come back several times, so we have stopped writing to it. You get no invitations, and no notice if an activity is cancelled.",
   "me.address_works": "The address works",
@@ -139,7 +139,8 @@ export default {
   "me.access.read": "Read",
   "me.access.search": "Found you in a search",
   "me.add_passkey": "Add a passkey",
-  "me.address_changed": "Your e-mail address has been changed.",
+  "me.address_changed": "Your e-mail address has been changed to {email}.",
+  "me.address_changed_sign_in": "Your e-mail address has been changed. Sign in with the new address.",
   "me.address_hint": "We send a code there. The address changes only when you have entered the code.",
   "me.address_invalid": "Write another address than your present one, such as anna@example.org.",
   "me.address_limit":

@@ -125,7 +125,7 @@ export default {
   "me.access.export": "Exporterade",
   "me.access.history": "Läste din historik",
   "me.access.list": "Såg dig i en lista",
-  "me.access.mail": "Skickade e-post",
+  "me.access.mail": "Läste senast din e-postadress, för att mejla dig",
   "me.bounced":
     "Mejl till {email} har kommit tillbaka flera gånger, så vi har slutat skriva dit. Du får inga inbjudningar, och inget besked om ett möte ställs in.",
   "me.address_works": "Adressen fungerar",
@@ -138,7 +138,8 @@ export default {
   "me.access.read": "Läste",
   "me.access.search": "Hittade dig i en sökning",
   "me.add_passkey": "Lägg till en nyckel",
-  "me.address_changed": "Din e-postadress är bytt.",
+  "me.address_changed": "Din e-postadress är bytt till {email}.",
+  "me.address_changed_sign_in": "Din e-postadress är bytt. Logga in med den nya adressen.",
   "me.address_hint": "Vi skickar en kod dit. Adressen byts först när du har skrivit in koden.",
   "me.address_invalid": "Skriv en annan adress än den du har, till exempel anna@example.org.",
   "me.address_limit":

@@ -13,6 +13,7 @@
 import { IS_DEMO } from "../../../api/demo.js";
 import { mail, watchMail } from "../../../api/mail_status.js";
 import { ServiceUnavailableError, send } from "../../../api/requests.js";
+import { browserStorage } from "../../../api/storage.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/sign_in/index.js";
@@ -31,7 +32,7 @@ import { nextUrl, renderChoices, runStepAction, showStep } from "./steps.js";
 export const linkedCode = location.hash.match(/^#code(?:=|%3D)(\d{12})/i)?.[1];
 
 /**
- * The key in `localStorage` of the latest request for a code. The mail's link opens a new tab and contains only the
+ * The key in `browserStorage` of the latest request for a code. The mail's link opens a new tab and contains only the
  * code, so that tab reads the e-mail address, and the query string of the original page, from there.
  */
 const REQUEST_KEY = "asked_for_code";
@@ -41,11 +42,11 @@ const CODE_LIFETIME_MS = 30 * 60 * 1000;
  * The request that was stored when this page loaded. Only `showLinkedCode` needs it.
  * @type {{email: string, search: string, until: number} | null}
  */
-let earlierRequest = JSON.parse(localStorage.getItem(REQUEST_KEY) ?? "null");
+let earlierRequest = JSON.parse(browserStorage.getItem(REQUEST_KEY) ?? "null");
 
 function forgetRequest() {
   earlierRequest = null;
-  localStorage.removeItem(REQUEST_KEY);
+  browserStorage.removeItem(REQUEST_KEY);
 }
 
 if (earlierRequest && earlierRequest.until < Date.now()) forgetRequest();
@@ -78,7 +79,7 @@ async function requestCode(email) {
     // The server cannot send mail at present, and will send the code when it can.
     mail.isStopped = response.is_stopped;
     const until = Date.now() + CODE_LIFETIME_MS;
-    localStorage.setItem(REQUEST_KEY, JSON.stringify({ email, search: location.search, until }));
+    browserStorage.setItem(REQUEST_KEY, JSON.stringify({ email, search: location.search, until }));
     return null;
   } catch (error) {
     if (!(error instanceof ServiceUnavailableError)) throw error;

@@ -2,6 +2,7 @@
 
 import { IS_DEMO } from "../../../api/demo.js";
 import { ApiError, isTokenRefusal, send } from "../../../api/requests.js";
+import { takeCarriedMessage } from "../../../api/storage.js";
 import { initialLinkFetch } from "../../../canvass/link.js";
 import { readState } from "../../../canvass/storage.js";
 import { publicPaths } from "../../../texts/programme.js";
@@ -51,10 +52,9 @@ async function chooseStep() {
   prefetchHome();
   if (linkedCode) return showLinkedCode(view);
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
-  updatePage({
-    view,
-    notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null,
-  });
+  const failure = outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null;
+  const carriedMessage = takeCarriedMessage();
+  updatePage({ view, notice: failure ?? (carriedMessage ? { text: carriedMessage, isSuccess: true } : null) });
   if (query.has("confirm") && !outcome) runStepAction(() => leaveForProvider(isOwnDevice()));
 }
 

@@ -1,6 +1,7 @@
 /** Signing in with single sign-on, on the page of the party's provider. */
 
 import { ServiceUnavailableError, send } from "../../../api/requests.js";
+import { tabStorage } from "../../../api/storage.js";
 import { t } from "../../../texts/sign_in/index.js";
 
 const PROBLEMS = /** @type {const} */ ([
@@ -20,7 +21,7 @@ export function readOutcome() {
     : PROBLEMS.find((problem) => problem === hash.get("problem"));
   if (!outcome) return null;
   // Reloading the page must not show it again.
-  history.replaceState(null, "", `/start${sessionStorage.getItem("start.query") ?? ""}`);
+  history.replaceState(null, "", `/start${tabStorage.getItem("start.query") ?? ""}`);
   return outcome;
 }
 
@@ -32,7 +33,7 @@ export async function leaveForProvider(isOwnDevice) {
   try {
     /** @type {Access["ProviderResponse"]} */
     const { url } = await send("/access/sign-in/begin", { is_own_device: isOwnDevice });
-    sessionStorage.setItem("start.query", location.search);
+    tabStorage.setItem("start.query", location.search);
     location.assign(url);
   } catch (error) {
     // With a time to wait, the service has answered, but not the provider.

@@ -5,6 +5,7 @@
 
 import { PasskeyError, supportsPasskeys } from "../../../api/passkeys.js";
 import { ApiError, ServiceUnavailableError } from "../../../api/requests.js";
+import { browserStorage } from "../../../api/storage.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
 import { t as commonText } from "../../../texts/common/index.js";
 import { t } from "../../../texts/sign_in/index.js";
@@ -78,11 +79,11 @@ export const renderChoices = (choices) => html`<ul class="roles">
 </ul>`;
 
 /** Whether "This is my own device" is ticked. On any other device, an officer is signed out after 30 idle minutes. */
-export const isOwnDevice = () => localStorage.getItem("own_device") === "true";
+export const isOwnDevice = () => browserStorage.getItem("own_device") === "true";
 
 export function renderOwnDeviceBox() {
   /** @param {Event & {target: HTMLInputElement}} event */
-  const store = (event) => localStorage.setItem("own_device", String(event.target.checked));
+  const store = (event) => browserStorage.setItem("own_device", String(event.target.checked));
   return html`<label class="tick">
     <input type="checkbox" .checked=${isOwnDevice()} @change=${store}>
     <span>${t("device.own")}<small>${t("device.about")}</small></span>

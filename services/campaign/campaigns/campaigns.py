@@ -201,9 +201,10 @@ def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[
 def list_online_campaigns(session: Session, units: Collection[str]) -> list[Campaign]:
     """Return the units' ongoing campaigns that have texts for campaigning online, newest first."""
     query = select(Campaign).where(Campaign.unit.in_(units), Campaign.ended_on.is_(None))
+    newest_first = query.order_by(Campaign.starts_on.desc(), Campaign.id.desc())
     return [
         campaign
-        for campaign in session.scalars(query.order_by(Campaign.starts_on.desc(), Campaign.id))
+        for campaign in session.scalars(newest_first)
         if campaign.is_open(clock.today()) and (campaign.share_texts or campaign.arguments)
     ]
 

@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import equality_filters, subtree_condition
 from infra.programme.tree import Tree
+from infra.security import context
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationsQuery
 
@@ -24,21 +25,25 @@ EXPORT_COLUMNS = (
     "voided_at",
     "void_reason",
 )
-NEWEST_FIRST = (Conversation.held_on, Conversation.id)
+NEWEST_FIRST = (Conversation.held_on, Conversation.logged_at, Conversation.id)
+"""The id of a report from a door is a hash, and so cannot order a day's reports."""
+INDEX_ORDER = (Conversation.held_on, Conversation.id)
+"""The order for copying all reports, in which no page needs a whole day to be sorted."""
 
 
 def list_conversations(
     session: Session, tree: Tree, query: ConversationsQuery
 ) -> Page[Conversation]:
     statement = select(Conversation).where(*_conditions(tree, query))
-    return page(session, statement, NEWEST_FIRST, query, is_key_fixed=True)
+    key = INDEX_ORDER if context.current().needs_fixed_order else NEWEST_FIRST
+    return page(session, statement, key, query, is_key_fixed=True)
 
 
 def export_rows(session: Session, tree: Tree, query: ConversationsQuery) -> Page[Row[Any]]:
     """Return the same reports as `list_conversations`, as rows of `EXPORT_COLUMNS`."""
     columns = [getattr(Conversation, name) for name in EXPORT_COLUMNS]
     statement = select(*columns).where(*_conditions(tree, query))
-    return page_of_rows(session, statement, NEWEST_FIRST, query)
+    return page_of_rows(session, statement, INDEX_ORDER, query)
 
 
 def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[bool]]:

@@ -253,10 +253,10 @@ def _prospects(prospect_condition: ColumnElement[bool]) -> Statement:
         (Prospect.wish.in_(("join", "come")), Rank.WISH_TO_JOIN_OR_COME.value),
         else_=Rank.OTHER_PROSPECT.value,
     )
-    key = case(
-        (unanswered_wish_condition, -_seconds(Prospect.consent_at)),
-        else_=_seconds(Prospect.registered_on),
-    )
+    # The id of a prospect from a public form is a hash, so the consent's time orders a day's
+    # prospects. The factor makes one day outweigh any such time.
+    waiting_since = _seconds(Prospect.registered_on) * 100_000 + _seconds(Prospect.consent_at)
+    key = case((unanswered_wish_condition, -_seconds(Prospect.consent_at)), else_=waiting_since)
     return select(rank.label("rank"), key.label("key"), Prospect.id).where(
         prospect_condition,
         Prospect.status.in_(OPEN_STATUSES),

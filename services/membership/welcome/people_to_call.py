@@ -242,7 +242,7 @@ def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTas
         HeldRole.member_id.in_(ids), HeldRole.role == TASK_ROLE, HeldRole.ended_on.is_(None)
     )
     # The newest tasks come first, so that each member's oldest task ends up in the dictionary.
-    tasks = session.scalars(query.order_by(HeldRole.started_on.desc(), HeldRole.id))
+    tasks = session.scalars(query.order_by(HeldRole.started_on.desc(), HeldRole.id.desc()))
     return {task.member_id: from_attributes(FirstTask, task) for task in tasks}
 
 

@@ -1,12 +1,12 @@
 """Goal results from the member survey, per wave, with confidence intervals."""
 
-from sqlalchemy import and_, select
+from sqlalchemy import and_, func, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.core.errors import invalid
 from infra.programme.counters import Kind
 from infra.programme.tree import ROOT, Tree
-from services.metrics.counting.panel_answers import CLOSING_ORDER, PanelCount
+from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.share_intervals import (
     ShareInterval,
@@ -30,17 +30,17 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
         own.wave_id == PanelCount.wave_id, own.goal == goal.part, own.unit == unit, own.shown
     )
     query = (
-        select(*CLOSING_ORDER, own.answers, own.good)
+        select(PanelCount.wave_id, PanelCount.closed_on, own.answers, own.good)
         .outerjoin(own, published_condition)
         # List the waves from the party's rows for all goals, because a wave has no row for a
         # question whose answers were suppressed.
         .where(PanelCount.unit == ROOT)
-        .distinct()
-        .order_by(*CLOSING_ORDER)
+        .group_by(PanelCount.wave_id, PanelCount.closed_on, own.answers, own.good)
+        .order_by(PanelCount.closed_on, func.max(PanelCount.last_position), PanelCount.wave_id)
     )
     waves = []
     before: ShareInterval | None = None
-    for closed_on, _position, wave_id, answers, good in session.execute(query):
+    for wave_id, closed_on, answers, good in session.execute(query):
         now = share_interval(good, answers) if answers else None
         wave = WaveResponse(
             wave_id=wave_id,

@@ -194,7 +194,7 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
         select(Course.title, Completion.completed_on)
         .join_from(Completion, Course, Course.id == Completion.course_id)
         .where(Completion.member_id == member_id, Completion.voided_at.is_(None))
-        .order_by(Completion.completed_on.desc(), Completion.id)
+        .order_by(Completion.completed_on.desc(), Completion.id.desc())
     )
     return [from_attributes(OwnCompletion, row) for row in session.execute(query)]
 

@@ -1,6 +1,6 @@
 """Tests for filtering and ordering conversation reports."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -37,9 +37,10 @@ def sample_reports(session: Session) -> None:
         {"held_on": date(2023, 3, 3), "unit": "1281"},
         {"held_on": date(2024, 1, 1), "unit": "0180"},
     ]
+    logged_at = clock.now()
     for number, changes in enumerate(reports):
         row = conversation_request(count=number, **changes)
-        session.add(Conversation(**vars(row), logged_at=clock.now()))
+        session.add(Conversation(**vars(row), logged_at=logged_at))
     session.flush()
 
 
@@ -67,3 +68,11 @@ def test_query_filters_are_applied_to_list_and_export(
     rows = export_rows(session, tree, query).items
     assert [row._mapping["count"] for row in rows] == expected
     assert [tuple(row._mapping) for row in rows] == [EXPORT_COLUMNS] * len(rows)
+
+
+def test_report_that_was_logged_last_is_first_in_its_day(session: Session) -> None:
+    session.get_one(Conversation, UUID(int=1)).logged_at += timedelta(minutes=1)
+
+    listed = list_conversations(session, units.load_tree(session), ConversationsQuery(**ALL))
+
+    assert [row.count for row in listed.items] == [4, 3, 2, 1, 0]

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -67,6 +67,18 @@ def test_newest_unanswered_wish_to_join_is_first(any_database: Database, vault: 
         "prospects": ids,
         "requests": [ids[index] for index in (0, 5, 1, 3)],
     }
+
+
+def test_prospects_of_one_day_wait_in_the_order_of_their_consent(
+    any_database: Database, vault: Vault
+) -> None:
+    ids = sorted((uuid4() for _ in range(3)), reverse=True)
+    for hour, prospect_id in enumerate(ids):
+        consent_at = clock.start_of(TODAY - DAY) + timedelta(hours=hour)
+        details = {"id": prospect_id, "unit": "2417", "phone": None, "email": None}
+        create_prospect(any_database, vault, consent_at=consent_at, **details)
+
+    assert lists(any_database, "2417") == {"prospects": ids}
 
 
 def test_call_belongs_to_the_nearest_unit_with_a_caller(

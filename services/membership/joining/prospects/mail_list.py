@@ -31,7 +31,12 @@ def mail_list_condition(
 ) -> ColumnElement[bool]:
     """SQL condition: the prospect should get the mailing. Only one prospect per mailbox does."""
     units = {code for unit in request.units for code in tree.subtree(unit)}
-    order = (Prospect.has_unverified_email, Prospect.registered_on, Prospect.id)
+    order = (
+        Prospect.has_unverified_email,
+        Prospect.registered_on,
+        Prospect.consent_at,
+        Prospect.id,
+    )
     rank = func.row_number().over(partition_by=Prospect.mailbox_index, order_by=order)
     listed = select(Prospect.id, rank.label("rank")).where(
         Prospect.unit.in_(units),

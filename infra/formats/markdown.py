@@ -13,6 +13,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import groupby
+from operator import itemgetter
 from typing import NamedTuple
 
 from jinja2.utils import urlize
@@ -93,11 +94,11 @@ class _Mark:
 def format_text(text: str) -> Formatted:
     """Render a message as an e-mail's plain text and as its HTML, which is safe to embed."""
     blocks = []
-    for kind, group in groupby(_lines(text), _kind_of_line):
-        lines = list(group)
+    for kind, group in groupby(_classify(_lines(text)), itemgetter(0)):
+        lines = [line for _kind, line in group]
         if kind == "heading":
             blocks += [_heading(line) for line in lines]
-        elif kind == "item" and not any(map(NO_ITEM.match, lines)):
+        elif kind == "item":
             blocks.append(_list(lines))
         else:
             blocks.append(_paragraph([_with_emphasis(line) for line in lines]))
@@ -113,10 +114,24 @@ def format_links(text: str) -> Formatted:
     return _join_blocks(blocks)
 
 
+def link_addresses(text: str) -> str:
+    """Escape a text as HTML, and make links of its web and e-mail addresses."""
+    # `urlize` would hide a "mailto:".
+    return "mailto:".join(map(urlize, text.split("mailto:")))
+
+
 def _lines(text: str) -> list[str]:
     """Split a text into lines, without trailing spaces, and without empty lines at its ends."""
     trimmed = "\n".join(line.rstrip() for line in text.splitlines())
     return trimmed.strip("\n").splitlines()
+
+
+def _classify(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield each line after its kind. A list with one doubtful item is ordinary text."""
+    for kind, group in groupby(lines, _kind_of_line):
+        alike = list(group)
+        is_doubtful = kind == "item" and any(map(NO_ITEM.match, alike))
+        yield from (("text" if is_doubtful else kind, line) for line in alike)
 
 
 def _kind_of_line(line: str) -> str:
@@ -257,6 +272,4 @@ def _words(text: str) -> Formatted:
 def _link_word(match: re.Match[str]) -> str:
     cooperative_yield()
     word = match[0]
-    # `urlize` would hide a "mailto:".
-    can_link = len(word) <= MAX_LINKED_WORD_LENGTH and "mailto:" not in word
-    return urlize(word) if can_link else str(escape(word))
+    return link_addresses(word) if len(word) <= MAX_LINKED_WORD_LENGTH else str(escape(word))

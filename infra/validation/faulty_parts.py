@@ -1,5 +1,7 @@
 """Refuses a text because of one part of it, and says where that part is without repeating it."""
 
+import re
+
 from marshmallow import ValidationError
 
 from infra.core.errors import FaultyPart, PartMessage, PartReason
@@ -28,3 +30,15 @@ def part_error(text: str, found: FaultyPart) -> ValidationError:
     )
     message.part = FaultyPart(found.reason, start, end)
     return ValidationError(message)
+
+
+def located_in_sent_text(
+    error: ValidationError, sent: str, removed: re.Pattern[str]
+) -> ValidationError:
+    """Locate a part in `sent`, if it was found after the `removed` characters were taken out."""
+    for message in error.messages:
+        if isinstance(message, PartMessage) and removed.search(sent):
+            kept = [index for index, character in enumerate(sent) if not removed.match(character)]
+            reason, start, end = message.part
+            return part_error(sent, FaultyPart(reason, kept[start], kept[end - 1] + 1))
+    return error

@@ -14,7 +14,7 @@ from marshmallow import ValidationError, fields, validate
 
 from infra.core.errors import FaultyPart
 from infra.core.ids import new_id
-from infra.validation.faulty_parts import part_error
+from infra.validation.faulty_parts import located_in_sent_text, part_error
 
 CODE = re.compile(r"^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?\Z")
 CODE_PATTERN = CODE.pattern.replace(r"\Z", "$")
@@ -86,8 +86,18 @@ class Text(fields.String):
             _refuse_characters(NOT_IN_A_TEXT, text)
             return text
         text = text.replace("\v", " ").replace("\t", " ")
+        text = text if text.isascii() else DIRECTION_MARKS.sub("", text)
         _refuse_characters(NOT_IN_A_LINE, text)
-        return text if text.isascii() else DIRECTION_MARKS.sub("", text)
+        return text
+
+    def deserialize(self, value: Any, *args: Any, **kwargs: Any) -> Any:
+        try:
+            return super().deserialize(value, *args, **kwargs)
+        except ValidationError as error:
+            # A number that is copied from a phone's contacts has direction marks around it.
+            if self._is_line and isinstance(value, str):
+                raise located_in_sent_text(error, value, DIRECTION_MARKS) from None
+            raise
 
 
 class ChoiceField(fields.String):

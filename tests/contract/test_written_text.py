@@ -1,8 +1,7 @@
 """What somebody writes arrives as written, and a refusal says which part of it is at fault.
 
-The texts are drawn, with a fixed seed, from things that people write and that look like markup or
-like a telephone number. Each goes through the fields that accept it, and then through every way to
-a reader. A printed letter shows the mail's HTML.
+Many texts are drawn with a fixed seed, and go through the fields and the formatters. The story
+tests/web/stories/test_text_arrives_as_written.py follows one long text all the way to its readers.
 """
 
 import random
@@ -22,17 +21,8 @@ from infra.validation.schema import load
 from infra.validation.text_fields import Label
 from services.campaign.fields import ImpersonalText
 from services.membership.member_details.formats import Note
+from tests.support.written_texts import draw_text, read_from_calendar, visible_lines
 
-WORDS = ["kaffe", "Öppet", "möte,", "kr.", "🌹", "”Hej”", "it's", "a;b", "(se", "nedan)", "50%"]
-LIKE_MARKUP = [
-    *["2*150", "3 * 100", "2**8", "kr*", "för**bund**et", "(*)", "*.pdf", "_ett_", "__två__"],
-    *[r"\\kansli\_mallar", r"G:\Nya\namn", "\\", r"\,", "#1", "`x`", "~~ny~~", "[sic]", "[a](b)"],
-    *["<b>", "<3", "&amp;", "&", "{{ text }}", "{0}", "%2C", "$&", "|", "==="],
-    *["https://a.example/_b_?c=1&d=2", "<https://a.example>", "www.example.org"],
-]
-TIMES = ["06.30–18.30", "08.00-17.00", "07:30 - 16", "08-17.30", "2027-05-03 18.30", "2026/27"]
-LINE_STARTS = ["", "", "", "+ ", "* ", "- 50 kr ", "> ", "1) ", "07. ", "    ", "\t", "---", "#"]
-LINE_BREAKS = ["\n", "\n", "\n\n", "\n\n\n", "\r\n", "\v", "\u2028"]
 TEXT_COUNT = 300
 FIELDS = [
     Text(max_length=5000),
@@ -42,36 +32,15 @@ FIELDS = [
 ]
 
 
-def draw_text(draw: random.Random) -> str:
-    text = ""
-    for _ in range(draw.randint(1, 5)):
-        text += draw.choice(LINE_STARTS)
-        for _ in range(draw.randint(1, 4)):
-            text += f"{draw.choice(WORDS)} {draw.choice(LIKE_MARKUP + TIMES)} "
-        text += draw.choice(WORDS) + draw.choice(LINE_BREAKS)
-    return text.rstrip()
-
-
 @pytest.fixture(scope="module")
 def texts() -> list[str]:
     draw = random.Random(1)
     return [draw_text(draw) for _ in range(TEXT_COUNT)]
 
 
-def visible_lines(text: str) -> list[list[str]]:
-    return [line.split() for line in text.splitlines() if line.strip()]
-
-
 def shown_by_browser(html: str) -> list[list[str]]:
     with_line_breaks = re.sub(r"<br>|</p>", "\n", html.replace("\n", " "))
     return visible_lines(unescape(re.sub(r"</?(p|a)\b[^>]*>", "", with_line_breaks)))
-
-
-def read_from_calendar(calendar: bytes, name: str) -> str:
-    """Read an entry's text as RFC 5545 says, without the library that wrote it."""
-    entry = calendar.replace(b"\r\n ", b"").decode().partition("BEGIN:VEVENT")[2]
-    [escaped] = re.findall(f"\r\n{name}:(.*)\r", entry)
-    return re.sub(r"\\(.)", lambda match: "\n" if match[1] in "nN" else match[1], escaped)
 
 
 @pytest.mark.parametrize("field", FIELDS, ids=lambda field: type(field).__name__)
@@ -122,6 +91,7 @@ class Request:
         ("note", "+46 70 174 06 05", "telephone_number"),
         ("note", "9001010017", "long_number"),
         ("title", "070 - 174 06 05", "long_number"),
+        ("title", "\u202a070-174 06 05\u202c", "long_number"),
         ("title", "anna@example", "at_sign"),
         ("title", "ett\ntvå", "line_break"),
     ],

@@ -54,6 +54,7 @@ def test_other_markup_stays_text(text: str) -> None:
         ("**[a](tel:1)**", '<strong><a href="tel:1">a</a></strong>'),
         ("[*a* www.b.se](tel:1)", '<a href="tel:1"><em>a</em> www.b.se</a>'),
         ("[a](tel:1'&b)", '<a href="tel:1&#39;&amp;b">a</a>'),
+        ("200 kr\n- 50 kr", "200 kr<br>\n- 50 kr"),
         ("  indented", "\u00a0\u00a0indented"),
     ],
 )

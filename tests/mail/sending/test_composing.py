@@ -26,6 +26,15 @@ def test_name_in_subject_cannot_add_a_header(mail_harness: MailHarness, name: st
     assert len(message.subject.splitlines()) == 1
 
 
+def test_what_only_resembles_an_encoding_arrives_as_written(mail_harness: MailHarness) -> None:
+    written = "2+2=? Svara till mailto:a@example.se"
+    template = Wording("{{ title }}", "{{ title }}")
+    message = compose(mail_harness, "activity", Content({"title": written}), template)
+    assert message.subject == written
+    html = message.email.get_body(("html",)).get_content()
+    assert 'mailto:<a href="mailto:a@example.se">' in html
+
+
 def test_message_uses_language_of_each_recipient(
     mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:

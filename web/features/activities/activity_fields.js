@@ -104,10 +104,11 @@ export function readEditable(values) {
  */
 function renderDescriptionField(fields, { kind, description }) {
   const standardDescription = aboutKind(kind);
+  const aboutStandard = standardDescription ? t("activities.description_hint", { about: standardDescription }) : "";
   return fields.textarea("description", t("activities.description"), {
     value: description,
     isOptional: Boolean(standardDescription),
-    hint: standardDescription ? t("activities.description_hint", { about: standardDescription }) : undefined,
+    hint: `${aboutStandard} ${t("formatting.links")}`.trim(),
     rows: 2,
   });
 }

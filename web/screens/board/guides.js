@@ -30,7 +30,7 @@ function changeGuide({ word, title, text }) {
   const store = (body) =>
     patch("/campaign/guides/{word}", { path: { word }, body: /** @type {Campaign["GuideRequest"]} */ (body) });
   const titleOptions = limits.GuideRequest.title.items;
-  const textOptions = { ...limits.GuideRequest.text.items, rows: 9, hint: t("guides.format") };
+  const textOptions = { ...limits.GuideRequest.text.items, rows: 9, hint: t("formatting.article") };
   return openFormDialog({
     title: t("guides.change"),
     isWide: true,

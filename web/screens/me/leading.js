@@ -57,7 +57,7 @@ export function renderActivityFacts(activity, dates = [activity]) {
       activity.link && html`<a href=${activity.link} rel="noreferrer">${t("own_activities.open_link")}</a>`,
     ],
     [t("own_activities.organiser"), activity.unit_name],
-    [t("activities.description"), description ? withLinks(description) : null],
+    [t("activities.description"), description ? html`<span class="prose">${withLinks(description)}</span>` : null],
   ]);
 }
 

@@ -36,7 +36,6 @@ export default {
   "guides.change": "Change the guide",
   "guides.change_about": "Every member sees the text as soon as you save.",
   "guides.changed_on": "Changed {day}",
-  "guides.format": "Begin a line with “# ” for a heading, and with “- ” for an item.",
   "guides.methods": "Campaigns ({count})",
   "guides.own": "Your role",
   "guides.roles": "Roles and tasks ({count})",

@@ -36,7 +36,6 @@ export default {
   "guides.change": "Ändra guiden",
   "guides.change_about": "Alla medlemmar ser texten så fort du sparar.",
   "guides.changed_on": "Ändrad {day}",
-  "guides.format": "Börja en rad med ”# ” för en rubrik och med ”- ” för en punkt.",
   "guides.methods": "Kampanjer ({count})",
   "guides.own": "Ditt uppdrag",
   "guides.roles": "Uppdrag och sysslor ({count})",

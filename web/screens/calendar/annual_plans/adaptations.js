@@ -85,6 +85,7 @@ function openAdaptationForm(unit, annualPlan, entry) {
     value: material,
     isOptional: true,
     rows: 8,
+    hint: t("formatting.article"),
   };
   return openFormDialog({
     title: t("annual_plan.adapt"),

@@ -32,7 +32,7 @@ function renderContentFields(fields, { title, material, links = [] }) {
   const hasTranslations = TRANSLATION_MARKER.test(material ?? "");
   const materialOptions = {
     value: material,
-    hint: hasTranslations ? t("activities.template.translated") : undefined,
+    hint: `${t("formatting.article")} ${hasTranslations ? t("activities.template.translated") : ""}`.trim(),
     isOptional: true,
     rows: 10,
   };

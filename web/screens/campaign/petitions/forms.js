@@ -35,7 +35,7 @@ const patchPetition = (petition_id, body) =>
  */
 const renderWordingFields = (fields, petition) => html`
   ${fields.input("title", t("petitions.demand"), { value: petition?.title, hint: t("petitions.demand_hint") })}
-  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, rows: 4, hint: t("petitions.links_hint") })}
+  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, rows: 4, hint: t("formatting.links") })}
   ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, hint: t("petitions.recipient_hint") })}`;
 
 /** @type {(fields: Fields, value: string) => unknown} */
@@ -131,7 +131,7 @@ export function closePetition({ id }) {
  */
 export function openOutcomeForm({ id, online, names_until }) {
   const isMailed = online > 0 && today() <= names_until;
-  const hint = t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed");
+  const hint = `${t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed")} ${t("formatting.links")}`;
   return openFormDialog({
     title: t("petitions.tell"),
     submitLabel: t(isMailed ? "petitions.send" : "petitions.publish"),

@@ -17,7 +17,7 @@ function writeUpdate(petition_id) {
   const options = {
     ...limits.PetitionUpdateRequest.text,
     rows: 5,
-    hint: t("petitions.links_hint"),
+    hint: t("formatting.links"),
     errorMessage: t("petitions.update_invalid"),
   };
   return openFormDialog({

@@ -110,7 +110,7 @@ export default {
   "online.texts": "Texts to share",
   "online.hint": "At most five, with an empty line between them.",
   "online.invalid":
-    "Write at most five, of at most 500 characters each, without telephone numbers, e-mail addresses or personal numbers.",
+    "Write at most five, of at most 500 characters each.",
   "campaigns.owner": "Run by",
   "campaigns.below": "Unit by unit",
   "campaigns.unit": "Unit",
@@ -453,7 +453,6 @@ export default {
   "petitions.signatures": "Signatures",
   "petitions.tell": "Tell what came of it",
   "petitions.text": "Why?",
-  "petitions.links_hint": "A web address becomes a link. To name a link, write [the report](https://example.org).",
   "petitions.update_invalid":
     "A petition can have 20 updates of 2,000 characters. Shorten the text, or remove an old update.",
   "petitions.update_new": "Write an update",

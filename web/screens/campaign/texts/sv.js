@@ -108,7 +108,7 @@ export default {
   "online.texts": "Texter att dela",
   "online.hint": "Högst fem, med en tom rad emellan.",
   "online.invalid":
-    "Skriv högst fem, med högst 500 tecken var, och utan telefonnummer, e-postadresser och personnummer.",
+    "Skriv högst fem, med högst 500 tecken var.",
   "campaigns.owner": "Drivs av",
   "campaigns.below": "Enhet för enhet",
   "campaigns.unit": "Enhet",
@@ -439,8 +439,6 @@ export default {
   "petitions.signatures": "Underskrifter",
   "petitions.tell": "Berätta hur det gick",
   "petitions.text": "Varför?",
-  "petitions.links_hint":
-    "En webbadress blir en länk. Skriv [rapporten](https://example.org) om länken ska ha ett namn.",
   "petitions.update_invalid":
     "Ett upprop kan ha 20 uppdateringar på 2 000 tecken. Korta texten, eller ta bort en gammal uppdatering.",
   "petitions.update_new": "Skriv en uppdatering",

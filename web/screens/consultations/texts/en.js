@@ -79,7 +79,7 @@ export default {
   "draft.statement_hint":
     "Write one idea that a member can agree or disagree with, such as “Buses should run until midnight.”",
   "draft.statement_invalid":
-    "Write a statement that the draft does not already have, without phone numbers, e-mail addresses or personal numbers.",
+    "Write a statement that the draft does not already have.",
   "draft.waits_again": "The statement has been removed, and its proposal is waiting again.",
   "draft.write": "Write a statement",
 

@@ -78,7 +78,7 @@ export default {
   "draft.statement_hint":
     "Skriv en enda tanke som går att hålla med om eller inte, till exempel ”Bussarna ska gå till midnatt.”",
   "draft.statement_invalid":
-    "Skriv ett påstående som inte redan finns i utkastet, utan telefonnummer, e-postadresser och personnummer.",
+    "Skriv ett påstående som inte redan finns i utkastet.",
   "draft.waits_again": "Påståendet är borttaget, och förslaget väntar igen.",
   "draft.write": "Skriv ett påstående",
 

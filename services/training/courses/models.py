@@ -1,7 +1,7 @@
 """The tables of courses, their prerequisites and their sessions."""
 
 from datetime import UTC, date, datetime, timedelta
-from typing import Annotated
+from typing import Annotated, cast
 from uuid import UUID
 
 from marshmallow import validate
@@ -220,4 +220,8 @@ class CourseSession(Replayable):
         return True
 
 
-EARLIEST_FIRST = (CourseSession.starts_on, CourseSession.order_in_day, CourseSession.id)
+EARLIEST_FIRST = (
+    CourseSession.starts_on,
+    cast(ColumnElement[datetime], CourseSession.order_in_day),
+    CourseSession.id,
+)

@@ -12,6 +12,7 @@ PUBLIC_EVENTS = (
     *CORE_EVENTS,
     "membership.member_changed.v1",
     "membership.member_confirmed.v1",
+    "membership.confirmation_voided.v1",
     "membership.member_transferred.v1",
     "membership.member_left.v1",
     "membership.membership_voided.v1",

@@ -10,11 +10,11 @@ from datetime import date, datetime
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
-from sqlalchemy import String, bindparam, delete, exists, func, select
+from sqlalchemy import String, bindparam, delete, exists, false, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Forbidden, recheck_after_pending_events, unknown_member
-from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore
+from infra.database import AdvisoryLock, Base, UtcDateTime, advisory_lock, insert_ignore, upsert_all
 from infra.domain.organisation.departures import (
     Changes,
     Departure,
@@ -55,12 +55,16 @@ class MemberUnit(Base):
 
 
 class MemberConfirmation(Base):
-    """When the party verified a member, as by a payment. After a rejoin, the latest row applies."""
+    """When the party verified a member, as by a payment. After a rejoin, the latest row applies.
+
+    A voided row stays, so that the confirmation's own event is ignored if it arrives later.
+    """
 
     __tablename__ = "member_confirmation"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     confirmed_at: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
+    is_voided: Mapped[bool] = mapped_column(server_default=false())
 
 
 # A member has left if `left_on` is later than `rejoined_after`. For example, Anna leaves on 1 May,
@@ -117,6 +121,15 @@ def store_confirmations(session: Session, times: Iterable[tuple[UUID, datetime |
     insert_ignore(session, MemberConfirmation, rows, returning="member_id")
 
 
+def void_confirmations(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
+    """Mark each (member id, time of confirmation) as a mistake."""
+    rows = [
+        {"member_id": member_id, "confirmed_at": at, "is_voided": True}
+        for member_id, at in set(times)
+    ]
+    upsert_all(session, MemberConfirmation, rows, overwrite=["is_voided"])
+
+
 def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID, str]:
     """Return each member's latest unit. Unknown ids are left out."""
     query = (
@@ -162,7 +175,7 @@ def unit_recorded_at(session: Session, member_id: UUID, at: datetime) -> str | N
 
 
 _LATEST_CONFIRMATION = select(func.max(MemberConfirmation.confirmed_at)).where(
-    MemberConfirmation.member_id == bindparam("id")
+    MemberConfirmation.member_id == bindparam("id"), ~MemberConfirmation.is_voided
 )
 _HAS_LEFT_CONDITION = exists().where(
     MemberDeparture.member_id == bindparam("id"),

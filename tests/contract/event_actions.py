@@ -143,13 +143,15 @@ def drive(seeded: SeededData) -> None:
 
 
 def drive_welcome(seeded: SeededData) -> None:
-    """Call a member on the day of joining, and void the call."""
+    """Call a member on the day of joining, and void the call. Also void one that confirms."""
     send = seeded.api.system.call
     today = str(clock.today())
-    path = f"/members/{seeded.membership.member(joined_on=today)}/call-notes"
-    call = {"id": str(uuid4()), "called_on": today, "answer": "reached"}
-    assert send("POST", "membership", path, {"call": call}).ok
-    assert send("POST", "membership", f"{path}/void", {"call_id": call["id"]}).ok
+    members = seeded.membership
+    for member_id in (members.member(joined_on=today), members.unconfirmed_member()):
+        path = f"/members/{member_id}/call-notes"
+        call = {"id": str(uuid4()), "called_on": today, "answer": "reached"}
+        assert send("POST", "membership", path, {"call": call}).ok
+        assert send("POST", "membership", f"{path}/void", {"call_id": call["id"]}).ok
 
 
 def drive_bounce(seeded: SeededData) -> None:

@@ -127,6 +127,9 @@ def _memberships(history: History) -> None:
         if member_id != RECRUIT:
             add("member_joined", member_id=member_id, joined_on=day(1))
     for member_id in (MOVER, ERASED):
+        mistake = {"member_id": member_id, "confirmed_at": history.time}
+        add("member_confirmed", **mistake)
+        add("confirmation_voided", **mistake)
         add("member_confirmed", member_id=member_id)
         add("address_changed", member_id=member_id, had_address=True, is_imposed=True)
         for old, new in (("1280", "1282"), ("1282", "1280")):

@@ -97,7 +97,10 @@ SECTIONS = {
         select(BoardSeat.started_on, BoardSeat.ended_on, BoardSeat.role, BoardSeat.unit),
         BoardSeat.member_id,
     ),
-    "confirmations": Section(select(MemberConfirmation.confirmed_at), MemberConfirmation.member_id),
+    "confirmations": Section(
+        select(MemberConfirmation.confirmed_at).where(~MemberConfirmation.is_voided),
+        MemberConfirmation.member_id,
+    ),
     "imposed_addresses": Section(select(ImposedAddress.changed_at), ImposedAddress.member_id),
     "latest_departure": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }

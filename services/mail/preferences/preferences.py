@@ -44,6 +44,7 @@ class Choice(Base):
     """Whether a person accepts calls, or a kind of mail such as reminders. No row means yes.
 
     `is_from_merge` means that a merge or its undoing set the value, and not the person.
+    `delivery_id` means that somebody at the same e-mail address set it, by the link in that mail.
     """
 
     __tablename__ = "choice"
@@ -52,6 +53,7 @@ class Choice(Base):
     name: Mapped[str] = mapped_column(String(20), primary_key=True)
     wanted: Mapped[bool]
     is_from_merge: Mapped[bool] = mapped_column(server_default=false())
+    delivery_id: Mapped[UUID | None]
     version: Mapped[int]
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
@@ -155,7 +157,23 @@ def save_preferences(session: Session, person_id: UUID, choices: Mapping[str, bo
             count_own_action(session, "opt_in", person_id)
         _store_and_publish(session, row, wanted)
         row.is_from_merge = False
+        row.delivery_id = None
     session.flush()
+
+
+def share_mailings_choice(
+    session: Session, person_id: UUID, delivery_id: UUID, *, wanted: bool
+) -> None:
+    """Apply a choice that was made with the link in a mailing to a shared e-mail address.
+
+    The link turns mailings on only if it has turned them off. The caller holds `lock_preferences`.
+    """
+    row = session.get(Choice, (person_id, "mailings")) or _default_choice(person_id, "mailings")
+    if row.wanted != wanted and (row.wanted or row.delivery_id == delivery_id):
+        _store_and_publish(session, row, wanted)
+        row.is_from_merge = False
+        row.delivery_id = None if wanted else delivery_id
+        session.flush()
 
 
 def inherit_opt_out(session: Session, person_id: UUID, name: str) -> None:
@@ -205,6 +223,7 @@ def _apply_opt_out(session: Session, row: Choice, opt_out: OptOutData) -> None:
     is_own_choice = row.version != NEVER_SAVED and not row.is_from_merge
     if is_own_choice and row.changed_at > opt_out.recorded_at:
         return
+    row.delivery_id = None
     if row.person_id == opt_out.member_id:
         row.is_from_merge = False
         _store_and_publish(session, row, wanted=False)

@@ -26,6 +26,7 @@ from services.mail.preferences.preferences import (
     lock_preferences,
     read_preferences,
     save_preferences,
+    share_mailings_choice,
 )
 from services.mail.texts.kinds import choice_of
 
@@ -93,7 +94,7 @@ def unsubscribe(session: Session, token: str) -> PreferencesResponse:
         owner.delivery.address_id = None
     elif owner.group is not None:
         save_preferences(session, owner.person_id, {owner.group: False})
-        unsubscribe_household(session, owner.delivery.id)
+        choose_for_household(session, owner.delivery.id, wants_mailings=False)
     return _describe(session, owner)
 
 
@@ -103,19 +104,19 @@ def update_preferences(session: Session, request: PreferencesRequest) -> Prefere
     values = {name: getattr(request, name) for name in CHOICES}
     changes = {name: wanted for name, wanted in values.items() if wanted is not UNSET}
     save_preferences(session, owner.person_id, changes)
-    if changes.get("mailings") is False:
-        unsubscribe_household(session, owner.delivery.id)
+    if "mailings" in changes:
+        choose_for_household(session, owner.delivery.id, wants_mailings=changes["mailings"])
     return _describe(session, owner)
 
 
-def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
-    """Turn off mailings for the other members who share a delivery's e-mail address.
+def choose_for_household(session: Session, delivery_id: UUID, *, wants_mailings: bool) -> None:
+    """Turn mailings off, or on again, for the other members who share a delivery's e-mail address.
 
     A shared mailbox gets one copy of a mailing, so it would otherwise keep getting mailings in
     another member's name. The caller must hold `lock_preferences`.
     """
     for end in follow_merges(session, MergedPerson, housemates_of(session, delivery_id)).values():
-        save_preferences(session, end.last_id, {"mailings": False})
+        share_mailings_choice(session, end.last_id, delivery_id, wanted=wants_mailings)
 
 
 def _find_owner(session: Session, token: str) -> TokenOwner:

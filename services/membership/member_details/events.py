@@ -78,7 +78,21 @@ class MemberJoined(MembershipEvent, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberConfirmed(MembershipEvent, subject="member/{member_id}"):
-    """A member who joined online was verified by a payment, a welcome call or an officer."""
+    """A member who joined online was verified by a payment, a welcome call or an officer.
+
+    After `confirmation_voided`, the member can be verified again, with another `confirmed_at`.
+    """
+
+    member_id: UUID
+    confirmed_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConfirmationVoided(MembershipEvent, subject="member/{member_id}"):
+    """What verified a member, such as a payment, was a mistake and has been taken back.
+
+    Subscribers should ignore the member's verification with this `confirmed_at`.
+    """
 
     member_id: UUID
     confirmed_at: datetime

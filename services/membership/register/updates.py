@@ -46,6 +46,7 @@ from services.membership.register.addresses import (
     record_unsharing,
 )
 from services.membership.register.fee_system.changes import note_update
+from services.membership.register.reverted_edits import revertible_edit
 from services.membership.register.single_sign_on import record_number_change
 from services.membership.roles.holders import check_may_change
 
@@ -79,7 +80,7 @@ def update_member(
     else:
         # The change was made in Samtal, so the fee system still has the old values. Remember them,
         # so that importing its next file does not bring them back.
-        with note_update(session, vault, member):
+        with note_update(session, vault, member), revertible_edit(session, vault, member):
             _update(session, member, changes, vault, cause, caller_unit())
     return member
 
@@ -91,7 +92,7 @@ def update_own_member(session: Session, member: Member, changes: MemberPatch, va
     the error could otherwise reveal a member of another unit.
     """
     member.check_no_code_name()
-    with note_update(session, vault, member):
+    with note_update(session, vault, member), revertible_edit(session, vault, member):
         _update(session, member, changes, vault, "edit", visible_unit=member.unit)
 
 
@@ -108,8 +109,9 @@ def _update(
         _update_columns(session, member, changes)
         return
     stored = vault.decrypt(member.personal)
-    if changes.birth_date:
-        # `updated` keeps a stored 1980-01-02 if the change says only "1980".
+    if changes.birth_date and (cause == "import" or context.current().person is None):
+        # `updated` keeps a stored 1980-01-02 if a file or a system knows only "1980". A person has
+        # the stored date in the form, and means what they send.
         changes = replace(changes, birth_date=updated(stored["birth_date"], changes.birth_date))
     provided = provided_fields(changes)
     if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):

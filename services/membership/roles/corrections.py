@@ -19,6 +19,8 @@ from infra.events.versions import may_be_outdated, next_version
 from infra.validation.schema import from_attributes, not_none
 from services.membership.commitment_queue import ONE_TIME_YEAR, queue_commitment_checks
 from services.membership.member_details.audit_log import record_roles
+from services.membership.member_details.confirmation import withdraw_ground
+from services.membership.member_details.member import Member
 from services.membership.roles.events import RoleChanged, RoleEnded, RoleStarted, RoleVoided
 from services.membership.roles.holders import check_chair_remains
 from services.membership.roles.models import HeldRole
@@ -34,7 +36,7 @@ def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:
     """Mark a member's role as entered by mistake.
 
     If it was flagged as the member's first role, the earliest remaining role gets the flag. The
-    caller must have locked the role.
+    caller must have locked the member, and then the role.
     """
     if held_role.voided:
         return Updated(held_role, has_changed=False)
@@ -48,6 +50,7 @@ def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:
         held_role.ended_on = held_role.started_on
     record_roles(session, "role_voided", held_role)
     flag_first_role(session, held_role.member_id)
+    withdraw_ground(session, session.get_one(Member, held_role.member_id), str(held_role.id))
     return Updated(held_role, has_changed=True)
 
 

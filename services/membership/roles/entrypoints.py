@@ -13,6 +13,7 @@ overview of the terms of office that end soon.
 
 from collections.abc import Sequence
 from functools import partial
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -24,6 +25,7 @@ from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
 from infra.service import http, timer
 from infra.service.token_revocations import TokenRevocations
+from infra.transport.api.arguments import UNLOCKED
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, EmptyRequest, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase, LockedTree
@@ -34,7 +36,7 @@ from services.membership.member_details.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.queries import get_own_member, lock_members
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, MemberView
 from services.membership.register.segments import elected_members
@@ -130,9 +132,13 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         needs_recent_passkey=False,
         change_log_retention="short",
     )
-    def void_role(self, session: Session, held_role: HeldRole, body: EmptyRequest) -> HeldRole:
+    def void_role(
+        self, session: Session, held_role: Annotated[HeldRole, UNLOCKED], body: EmptyRequest
+    ) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
         self._require_scope_and_passkey(held_role.role)
+        lock_members(session, held_role.member_id)  # A member is locked before their roles.
+        session.refresh(held_role, with_for_update=True)
         corrections.void_role(session, held_role)
         return held_role
 

@@ -206,5 +206,5 @@ def _apply_start(session: Session, held_role: HeldRole) -> None:
     # The role `treasurer` replaces the member's elected office with the title "Treasurer".
     replaced_offices = _lock_same_office(session, held_role)
     end_roles(session, replaced_offices, held_role.started_on)
-    confirm_member(session, session.get_one(Member, held_role.member_id))
+    confirm_member(session, session.get_one(Member, held_role.member_id), str(held_role.id))
     queue_role_commitments(session, [held_role])

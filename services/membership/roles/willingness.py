@@ -103,7 +103,7 @@ def set_consent(
 ) -> TaskConsent:
     """Store whether a member may be asked about tasks and elected offices. Lock `member` first.
 
-    `notice_version` is None if an officer records the consent, because Samtal showed no notice.
+    `notice_version` is the notice that the member last saw when answering, if they ever have.
     """
     if member.status != "member":
         raise Conflict("not_current_member", "Only present members can agree to tasks and offices.")
@@ -118,7 +118,7 @@ def change_consent(session: Session, member: Member, request: WillingnessPatch) 
     """Store the answers that an officer records, and keep the others. Lock `member` first."""
     stored = session.get(TaskConsent, member.id) or TaskConsent(tasks=False, offices=False)
     answers = {"tasks": stored.tasks, "offices": stored.offices, **provided_fields(request)}
-    return set_consent(session, member, WillingnessRequest(**answers))
+    return set_consent(session, member, WillingnessRequest(**answers), stored.notice_version)
 
 
 def consenting_members(

@@ -48,7 +48,7 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent
 from services.membership.member_details.access_log import current_actor_columns
-from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.confirmation import confirm_member, withdraw_ground
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import PastMembership
 from services.membership.member_details.vault import Vault
@@ -186,7 +186,7 @@ def record_call(
     with publish_welcomes(session, member):
         created = create_one(session, call, check=check, is_replay=is_replay)
     if created.is_new and request.answer in TALKED_ANSWERS:
-        confirm_member(session, member)
+        confirm_member(session, member, str(call.id))
     return created
 
 
@@ -194,6 +194,7 @@ def void_call(session: Session, member: Member, call: MemberCall) -> None:
     """Void a call, so that the previous one is the latest again. Lock the member and the call."""
     with publish_welcomes(session, member):
         call.voided = True
+    withdraw_ground(session, member, str(call.id))
 
 
 def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:

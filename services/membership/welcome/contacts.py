@@ -89,8 +89,12 @@ def get_visibility(session: Session, member_id: UUID) -> Visibility:
 
 def set_visibility(session: Session, member: Member, visibility: Visibility) -> None:
     """Store which details the member shows to their contacts. The member must be locked."""
-    version = current_version(session)
-    session.merge(ContactChoice(member_id=member.id, notice_version=version, **vars(visibility)))
+    session.execute(delete(ContactChoice).filter_by(member_id=member.id))
+    # The default needs no row, which would let the name be shown after a merge with a hidden one.
+    is_default = visibility == Visibility(shows_name=True, shows_phone=False, shows_email=False)
+    if not is_default or visibility != get_visibility(session, member.id):
+        version = current_version(session)
+        session.add(ContactChoice(member_id=member.id, notice_version=version, **vars(visibility)))
 
 
 def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) -> list[OwnContact]:

@@ -23,6 +23,7 @@ from services.membership.welcome.mentorships import (
     Mentorship,
     MentorshipResponse,
     involved_condition,
+    took_place_condition,
 )
 
 
@@ -81,6 +82,7 @@ def list_mentorships(session: Session, tree: Tree, query: MentorshipsQuery) -> P
 def select_mentorships(tree: Tree, query: MentorshipsQuery) -> Select[Mentorship]:
     statement: Select[Mentorship] = select(Mentorship).where(
         subtree_condition(Mentorship.unit, tree, query.unit),
+        took_place_condition(),
         bool_filter(Mentorship.ended_on.is_(None), query.open),
     )
     if query.member_id is not None:

@@ -22,7 +22,12 @@ from services.campaign.consultations.schedule import close_early, open_or_close_
 from services.campaign.consultations.schemas import ConsultationRequest
 from services.campaign.consultations.use_cases import plan_consultation, withdraw_consultation
 from services.campaign.imposed_addresses import store_imposed_addresses
-from services.campaign.known_members import CurrentMember, store_confirmations, store_units
+from services.campaign.known_members import (
+    CurrentMember,
+    store_confirmations,
+    store_units,
+    void_confirmations,
+)
 from services.campaign.member_merges import void_merge
 from services.campaign.members.changes import erase_members
 from services.campaign.members.event_data import TransferredData
@@ -38,6 +43,7 @@ from tests.campaign.factories.consultations import (
     make_consultation,
     next_member,
 )
+from tests.campaign.factories.organisation import CONFIRMED_AT
 from tests.campaign.factories.outbox import published_events
 from tests.support.process import DATA_KEY
 
@@ -162,6 +168,16 @@ def test_answers_are_refused_before_opening_and_after_closing(
         make_answer(session, consultation.id)
     with pytest.raises(NotFound):
         make_answer(session, uuid4())
+
+
+def test_member_whose_confirmation_is_voided_cannot_answer(session: Session) -> None:
+    consultation = make_consultation(session)
+    member = next_member()
+    void_confirmations(session, [(member, CONFIRMED_AT)])
+    store_confirmations(session, [(member, CONFIRMED_AT)])  # Its own event arrives again.
+
+    with pytest.raises(Forbidden, match="confirmed when it opened"):
+        make_answer(session, consultation.id, member_id=member)
 
 
 def test_late_job_admits_nobody_confirmed_after_opening(

@@ -85,6 +85,25 @@ def test_unsubscribe_link_covers_housemate_outside_the_list(
     assert len(smtp.received(first.email)) == 1
 
 
+@pytest.mark.parametrize("has_declined_too", [False, True])
+def test_link_turns_on_only_the_housemates_mailings_that_it_turned_off(
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Travel, has_declined_too: bool
+) -> None:
+    first, second = couple(mail_harness)
+    del mail_harness.lookups.people[second.person_id]
+    send(mail_harness, travel)
+    header = smtp.received(first.email)[0].email["List-Unsubscribe"]
+    (token,) = re.findall(r"token=([\w-]+)", header)
+    with mail_harness.database.transaction() as session:
+        update_preferences(session, PreferencesRequest(token=token, mailings=False))
+        if has_declined_too:
+            save_preferences(session, second.person_id, {"mailings": False})
+
+        update_preferences(session, PreferencesRequest(token=token, mailings=True))
+
+        assert bool(unsubscribed(session, "mailings", [second.person_id])) == has_declined_too
+
+
 def test_own_choice_does_not_stop_the_housemates_copy(
     mail_harness: MailHarness, smtp: SmtpServer, travel: Travel
 ) -> None:

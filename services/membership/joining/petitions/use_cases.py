@@ -82,6 +82,9 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
             unit=petition.paper_unit, counted_on=petition.paper_on, change=change
         )
         outbox.append(session, counted)
+        if not patch.paper and petition.paper_on == clock.today():  # The first number is undone.
+            petition.paper_on = None
+            petition.paper_unit = None
     for name, value in changes.items():
         setattr(petition, name, value)
 

@@ -9,6 +9,9 @@ and keeps Malmö. The row's `status` follows the change:
 3. When a later file says Malmö, the row is deleted. If the file has Eva but no column for the city,
    nothing can be checked, and the status becomes `assumed`. It is then no longer listed.
 
+If the city goes back to Lund while the row is `new`, the fee system has nothing to learn, and the
+row is deleted. Nor does Malmö count as outdated then, since no list has had it.
+
 Two kinds of row are not about one field: see FORMER_IDENTITY, and `retired_numbers.py`.
 """
 
@@ -93,19 +96,18 @@ def note_details(
     after: Mapping[str, Any],
 ) -> None:
     """Record the details that differ between `before` and `after`, to tell the fee system later."""
-    formers = {
-        name: blind_index_of(vault, member_id, name, value)
-        for name, value in before.items()
-        if (value or None) != (after[name] or None)
-    }
+    changed = [name for name, value in before.items() if (value or None) != (after[name] or None)]
+    formers = {name: blind_index_of(vault, member_id, name, before[name]) for name in changed}
+    news = {name: blind_index_of(vault, member_id, name, after[name]) for name in changed}
     # A member without a number is found by name and e-mail address, so remember the old pair. The
     # old pair of name and phone number is not kept, because nobody verifies a phone number.
     has_new_identity = "name" in formers or "email" in formers
     if has_new_identity and not before["member_number"]:
-        blind_index = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
-        if blind_index:
-            formers[FORMER_IDENTITY] = blind_index.hex()
-    store_unsent(session, member_id, formers)
+        for indexes, details in ((formers, before), (news, after)):
+            blind_index = identity_indexes_of(vault, cast("PersonalData", details))[FORMER_IDENTITY]
+            if blind_index:
+                indexes[FORMER_IDENTITY] = blind_index.hex()
+    _note_changes(session, member_id, formers, news)
 
 
 @contextmanager
@@ -116,11 +118,26 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
     formers = {
         name: str(value or "") for name, value in before.items() if value != getattr(member, name)
     }
+    news = {name: str(getattr(member, name) or "") for name in formers}
     if member.missing_since:
         # The fee system's files no longer have the member, so it needs no word of the departure. If
         # a later file has the member again, that is news, and not an outdated value.
         formers.pop("left_on", None)
-    store_unsent(session, member.id, formers)
+    _note_changes(session, member.id, formers, news)
+
+
+def _note_changes(
+    session: Session, member_id: UUID, formers: Mapping[str, str], news: Mapping[str, str]
+) -> None:
+    """Store each field's former value, unless its new one takes back a change that is unsent."""
+    if not news:
+        return
+    unsent = session.scalars(select(UnsentChange).filter_by(member_id=member_id, status="new"))
+    taken_back = [change for change in unsent if news.get(change.field) == change.former]
+    for change in taken_back:
+        session.delete(change)
+    returned = {change.field for change in taken_back}
+    store_unsent(session, member_id, {name: formers[name] for name in formers.keys() - returned})
 
 
 def store_unsent(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:

@@ -126,6 +126,8 @@ class MemberProfile:
     mail_opt_out_on: date | None
     to_call: PersonToCall | None
     personal: PersonalResponse | None
+    sign_in_fields: list[str]
+    """The details with which members sign in, whose change therefore cannot be undone."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -159,6 +161,7 @@ def describe_member_profile(
     return from_attributes(
         MemberProfile,
         member,
+        sign_in_fields=sorted({"email", vault.single_sign_on_field} - {"id"}),
         revision=revision_of(member),
         joined_on=member.joined,
         erases_on=planned_erasure_day(view.session, member),

@@ -77,7 +77,7 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
     ]
 
 
-def test_payment_confirms_and_is_audited_once(do: Changes) -> None:
+def test_payment_confirms_while_it_stands_and_is_audited_once(do: Changes) -> None:
     member = do.join()
     with do.database.transaction() as session:
         locked(session, Member, member).confirmed_at = None
@@ -91,7 +91,7 @@ def test_payment_confirms_and_is_audited_once(do: Changes) -> None:
         with do.database.read_only() as session:
             stored = session.get_one(Member, member)
             assert stored.paid_until == day
-            assert bool(stored.confirmed_at) == bool(audit)
+            assert bool(stored.confirmed_at) == bool(day)
             assert session.scalars(select(AuditEntry.kind)).all() == audit
 
 

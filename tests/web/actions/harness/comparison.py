@@ -140,11 +140,10 @@ def is_left_out(name: str, patterns: tuple[str, ...]) -> bool:
 
 
 def is_row_left_out(table: str, row: Mapping[str, Any], patterns: tuple[str, ...]) -> bool:
-    for column, value in row.items():
-        condition = f"{table} {'where' if value else 'without'} {column}"
-        if condition in patterns or f"{condition} is {value}" in patterns:
-            return True
-    return False
+    facts = {f"{'where' if value else 'without'} {column}" for column, value in row.items()}
+    facts |= {f"where {column} is {value}" for column, value in row.items()}
+    rules = [rule.removeprefix(f"{table} ") for rule in patterns if rule.startswith(f"{table} ")]
+    return any(facts.issuperset(rule.split(" and ")) for rule in rules)
 
 
 def _describe(expected: list[tuple[str, int]], found: list[tuple[str, int]]) -> str:

@@ -4,6 +4,7 @@ A name is "service.table" or "service.table.column", and `*` stands for any text
 value, encrypted or not, counts as a column. "service.table where column" names the rows in which
 that column is set, "service.table without column" the others, "service.table where column is word"
 those with that value, and "service.table but the last" all new rows but the one stored last.
+Conditions can be joined, as in "service.table without name and without logo".
 """
 
 ALWAYS = {
@@ -16,6 +17,7 @@ ALWAYS = {
     "membership.access_log": "The page reads again after a failure, and each reading is logged.",
     "membership.unchecked_reading": "As the access log.",
     "membership.panel_draw.seed": "It is a random number, which serves as the request's id.",
+    "membership.member.before_edits": "It only lets the undo of an edit return other columns.",
     "access.person_session.active_at": "Any request of the page prolongs the session.",
     "access.challenge": "The page asks for one before it knows whether it is needed.",
     "access.connection.secret_digest": "It is random. The cases use the secret that is shown.",
@@ -49,6 +51,7 @@ LOGS = {
     "membership.audit_entry": "As the change log.",
     "membership.sign_in_change": "It logs who has touched a member's details, to warn a chair.",
     "membership.opt_out": "It logs a member's choices. `mail.choice` has the one that applies.",
+    "*unit_version": "It logs the units' versions. A new name leaves each day's parent as it was.",
     "metrics.target_change": "It is the log of the targets.",
     "mail.mailbox": "Mail that has gone cannot be taken back.",
     "mail.message where is_prepared": "Its deliveries are compared.",
@@ -64,12 +67,23 @@ CHANGE_COUNTS = {
     "*.change_count": "As the revision.",
     "*.changed_at": "It says when the record was last written, as the change log does.",
     "*.updated_at": "As `changed_at`.",
+    "*.unit.valid_from": "For an open unit, it is the day of its latest version.",
 }
 
 MARKED_AS_REMOVED = {
     "membership.held_role where voided": "It keeps its id, so that a late repetition adds nothing.",
     "membership.member_call where voided": "As a role.",
     "membership.prospect_ask where voided": "As a role.",
+    "membership.local_task where withdrawn": "As a role.",
+    "membership.support_agreement where voided": "As a role.",
+    "membership.mentorship where ended_on": "One that ends on its first day has not taken place.",
+    "campaign.board_seat without started_on": "A voided role's copy, which outdates late events.",
+    "campaign.member_confirmation where is_voided": "As a board's seat.",
+    "training.elected_office without started_on": "As a board's seat.",
+    "metrics.counted_role without started_on": "As a board's seat.",
+    "training.obligation where status is cancelled": "It is the voided role's course.",
+    "metrics.counted_offer without offered_on and without completed_on": "As the obligation.",
+    "metrics.counted_ask without asks": "Each day's count of asks is back at 0.",
     "training.offer where withdrawn_at": "As a role.",
     "training.completion where voided_at": "As a role.",
     "metrics.day_counter without value": "A counter at 0 reads the same as none.",
@@ -79,5 +93,21 @@ MARKED_AS_REMOVED = {
 }
 """New rows that no screen, count or later action may take into account."""
 
-AFTER_UNDO = LOGS | CHANGE_COUNTS | MARKED_AS_REMOVED
+DEFAULTS = dict.fromkeys(
+    (
+        "access.organisation where colour is #0d6b7a and without name and without logo",
+        "mail.choice where wanted",
+        "membership.call_choice without do_not_call",
+        "membership.harassment_text without text",
+        (
+            "membership.joining_settings without needs_approval and without fee_text"
+            " and without payment_url"
+        ),
+        "membership.page_settings without shows_members",
+        "membership.willingness without tasks and without offices",
+    ),
+    "A setting's row with the default values reads the same as no row.",
+)
+
+AFTER_UNDO = LOGS | CHANGE_COUNTS | MARKED_AS_REMOVED | DEFAULTS
 """What may also differ after an undo from what was stored before the action."""

@@ -42,7 +42,8 @@ def _compared(row: Row, table: str, left_out: tuple[str, ...]) -> Row:
             if isinstance(value, dict):
                 parts = _compared(value, table, left_out)
                 # A key whose value is null says the same as no key.
-                columns |= {f"{name}.{key}": it for key, it in parts.items() if it is not None}
+                parts = {f"{name}.{key}": it for key, it in parts.items() if it is not None}
+                columns |= {name: any(parts.values()), **parts}
             else:
                 columns[name] = value
     return columns

@@ -112,9 +112,11 @@ class Trial:
             self._run_with_second_thoughts(done)
 
     def _run_undisturbed(self) -> tuple[Outcome, Outcome | None]:
-        self._begin(self._case.fill)
-        self._system.ask("mark", BEFORE_PRESS)
+        self._begin(None)
         screen = self._user.read_screen()
+        self._fill_in(self._case.fill)
+        screen += f"\n{self._user.read_screen()}"
+        self._system.ask("mark", BEFORE_PRESS)
         done = self._outcome(self._user.press(self._case.press))
         self._is_switch = self._user.is_at_switch
         self._expect_success(done, self._action.routes)
@@ -229,6 +231,9 @@ class Trial:
         self._page.goto(self._case.url)
         self._user.plan([])
         self._user.rest()
+        self._fill_in(fill)
+
+    def _fill_in(self, fill: Step | None) -> None:
         if fill:
             fill()
             self._user.rest()

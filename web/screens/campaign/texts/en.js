@@ -109,8 +109,7 @@ export default {
   "online.write": "Write texts",
   "online.texts": "Texts to share",
   "online.hint": "At most five, with an empty line between them.",
-  "online.invalid":
-    "Write at most five, of at most 500 characters each.",
+  "online.invalid": "Write at most five, of at most 500 characters each.",
   "campaigns.owner": "Run by",
   "campaigns.below": "Unit by unit",
   "campaigns.unit": "Unit",

@@ -107,8 +107,7 @@ export default {
   "online.write": "Skriv texter",
   "online.texts": "Texter att dela",
   "online.hint": "Högst fem, med en tom rad emellan.",
-  "online.invalid":
-    "Skriv högst fem, med högst 500 tecken var.",
+  "online.invalid": "Skriv högst fem, med högst 500 tecken var.",
   "campaigns.owner": "Drivs av",
   "campaigns.below": "Enhet för enhet",
   "campaigns.unit": "Enhet",

@@ -78,8 +78,7 @@ export default {
   "draft.statement": "Statement",
   "draft.statement_hint":
     "Write one idea that a member can agree or disagree with, such as “Buses should run until midnight.”",
-  "draft.statement_invalid":
-    "Write a statement that the draft does not already have.",
+  "draft.statement_invalid": "Write a statement that the draft does not already have.",
   "draft.waits_again": "The statement has been removed, and its proposal is waiting again.",
   "draft.write": "Write a statement",
 

@@ -77,8 +77,7 @@ export default {
   "draft.statement": "Påstående",
   "draft.statement_hint":
     "Skriv en enda tanke som går att hålla med om eller inte, till exempel ”Bussarna ska gå till midnatt.”",
-  "draft.statement_invalid":
-    "Skriv ett påstående som inte redan finns i utkastet.",
+  "draft.statement_invalid": "Skriv ett påstående som inte redan finns i utkastet.",
   "draft.waits_again": "Påståendet är borttaget, och förslaget väntar igen.",
   "draft.write": "Skriv ett påstående",
 

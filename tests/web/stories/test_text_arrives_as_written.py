@@ -100,7 +100,8 @@ def test_description_arrives_on_pages_in_invitations_and_in_calendars(
         check_shows_text(page.locator("main"))
         expect(page.locator("h1")).to_have_text(title)
 
-    page.goto(f"/me/activities/{activity_id}")
+    page.goto("/me/calendar")
+    page.get_by_role("button", name=title, exact=True).click()
     check_shows_text(page.get_by_role("dialog"))
 
 

@@ -12,6 +12,7 @@ from tests.web.controls import click, field, press_last
 from tests.web.menus import choose_more
 from tests.web.steps.members import add_interest, add_member, add_prospect, create
 
+REMOVE = "features/calls/history:listHistory.onRemove"
 TODAY = str(today())
 CALL_FORM = "features/calls/call_form:createCallForm:save"
 LEFT_THE_LIST = "The person has left the list."
@@ -90,33 +91,49 @@ def test_prospect_joins(trial, page, embedded):
     trial("/calls?list=prospects", fill, "Registrera", edit, no_again=LEFT_THE_LIST)
 
 
-@pytest.mark.action("features/calls/history:removeNote:button")
-@pytest.mark.parametrize(
-    "note", ["Vi pratade", "Första sysslan: Koka kaffe", "Mentor: Maja Mentor"]
-)
-def test_removing_a_note(trial, page, embedded, note):
+def ask_to_remove(page, name, note):
+    open_person(page, name)
+    click(page, f"Ta bort: {note}")
+
+
+@pytest.fixture
+def notes(page, embedded):
     since = {"unit": "1280", "started_on": TODAY}
-    notes = {
+    parts = {
         "call": {"called_on": TODAY, "answer": "reached"},
         "task": {"title": "Koka kaffe", **since},
         "mentorship": {"mentor_id": add_mentor(embedded), **since},
     }
     member = add_member(embedded, "1280", "Nora Nykvist")
-    create(embedded, "membership", f"/members/{member}/call-notes", notes)
+    create(embedded, "membership", f"/members/{member}/call-notes", parts)
     sign_in(page, embedded, "welcome_officer")
-    trial("/calls", lambda: open_person(page, "Nora"), f"Ta bort: {note}")
 
 
-@pytest.mark.action("features/calls/history:removeAsk:button")
+@pytest.mark.action(f"{REMOVE}:button")
+def test_removing_a_call(trial, page, notes):
+    trial("/calls", lambda: ask_to_remove(page, "Nora", "Vi pratade"), "Ta bort")
+
+
+@pytest.mark.action(f"{REMOVE}:button3")
+def test_removing_a_task(trial, page, notes):
+    trial("/calls", lambda: ask_to_remove(page, "Nora", "Första sysslan: Koka kaffe"), "Ta bort")
+
+
+@pytest.mark.action(f"{REMOVE}:button4")
+def test_removing_a_mentor(trial, page, notes):
+    trial("/calls", lambda: ask_to_remove(page, "Nora", "Mentor: Maja Mentor"), "Ta bort")
+
+
+@pytest.mark.action(f"{REMOVE}:button")
 def test_removing_a_call_to_a_prospect(trial, page, embedded):
     prospect = add_prospect(embedded, "1280", "Pia Prov")
     ask = {"asked_on": TODAY, "by": "1", "answer": "later"}
     create(embedded, "membership", f"/prospects/{prospect}/asks", ask)
     sign_in(page, embedded, "welcome_officer")
-    trial("/calls", lambda: open_person(page, "Pia"), "Ta bort: Ring igen senare")
+    trial("/calls", lambda: ask_to_remove(page, "Pia", "Ring igen senare"), "Ta bort")
 
 
-@pytest.mark.action("features/calls/history:removeOffers:button")
+@pytest.mark.action(f"{REMOVE}:button2")
 def test_withdrawing_an_offer(trial, page, embedded):
     member = add_member(embedded, "1280", "Nora Nykvist")
     session_id = plan_session(embedded, "1280", "member_education")
@@ -124,12 +141,7 @@ def test_withdrawing_an_offer(trial, page, embedded):
     offer = {"member_id": member, "session_id": session_id, "offered_on": TODAY}
     create(embedded, "training", "/offers", {"offers": [offer]})
     sign_in(page, embedded, "welcome_officer")
-
-    def fill():
-        open_person(page, "Nora")
-        click(page, "Ta bort: Utbildning")
-
-    trial("/calls", fill, "Ta bort")
+    trial("/calls", lambda: ask_to_remove(page, "Nora", "Utbildning"), "Ta bort")
 
 
 @pytest.mark.action("features/calls/person:discardAsSpam:button")

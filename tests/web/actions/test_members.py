@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 from infra.localisation.clock import today
 from tests.membership.factories.mail import flag_address
 from tests.support.secret_mail import joining_code_sent_to
+from tests.web.actions.harness.user import User
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press
 from tests.web.steps.activities import plan_activity
@@ -47,6 +48,18 @@ def duplicate(member, embedded):
 
 
 @pytest.fixture
+def unconfirmed(page, embedded):
+    sender = {"token": uuid4().hex, "email": f"{uuid4().hex}@example.se"}
+    form = {"unit": "1280", "name": "Ida Alm", "birth_date": "1990-05-17", "consent": True}
+    create(embedded, "membership", "/joining", form | sender)
+    code = joining_code_sent_to(embedded, sender["email"])
+    create(embedded, "membership", "/joining/confirm", sender | {"code": code})
+    (joined,) = embedded.call("GET", "membership", "/members").json()["items"]
+    sign_in(page, embedded)
+    return f"/members/{joined['id']}"
+
+
+@pytest.fixture
 def prospect(page, embedded):
     sign_in(page, embedded)
     return f"/prospects/{add_prospect(embedded, '1280', 'Pia Prov', email='pia@example.se')}"
@@ -79,6 +92,21 @@ def test_details(trial, page, member):
 
     history = {"membership.member.identified_by": "The first version had an officer's number."}
     trial(member, fill, "Spara", edit, history=history)
+
+
+@pytest.mark.action(f"{PERSON}details:openDetailsForm:change", undo=False)
+def test_new_email_address(trial, page, member):
+    def fill():
+        press(page, "Ändra: Uppgifter")
+        page.get_by_label("E-post").fill("siv.ek@example.se")
+
+    def save():
+        press(page, "Spara")
+        # A repetition of the same change is not asked about again.
+        if len(User(page).rest().dialogs) > 1:
+            press(page, "Ändra uppgifterna")
+
+    trial(member, fill, save, no_edit="The case of the other details edits this form.")
 
 
 @pytest.mark.action(f"{PERSON}membership:openMoveForm:save")
@@ -127,16 +155,17 @@ def test_correction(trial, page, member):
 
 
 @pytest.mark.action(f"{PERSON}membership:confirmMember:button")
-def test_confirming(trial, page, embedded):
-    sender = {"token": uuid4().hex, "email": f"{uuid4().hex}@example.se"}
-    form = {"unit": "1280", "name": "Ida Alm", "birth_date": "1990-05-17", "consent": True}
-    create(embedded, "membership", "/joining", form | sender)
-    code = joining_code_sent_to(embedded, sender["email"])
-    create(embedded, "membership", "/joining/confirm", sender | {"code": code})
-    (joined,) = embedded.call("GET", "membership", "/members").json()["items"]
-    sign_in(page, embedded)
-    url = f"/members/{joined['id']}"
-    trial(url, lambda: press(page, "Bekräfta medlemmen"), "Bekräfta medlemmen")
+def test_confirming(trial, page, unconfirmed):
+    trial(unconfirmed, lambda: press(page, "Bekräfta medlemmen"), "Bekräfta medlemmen")
+
+
+@pytest.mark.action("screens/members/fees/payments:openFeeForm:change")
+def test_payment_that_confirms(trial, page, unconfirmed):
+    def fill():
+        press(page, "Sök medlem")
+        choose_search_result(page, "ida", "Ida Alm")
+
+    trial("/fees", fill, "Spara", no_edit="The case of an ordinary payment edits this form.")
 
 
 @pytest.mark.action(f"{PERSON}opt_out:recordOptOut:save")

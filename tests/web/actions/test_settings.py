@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.access.client import ok
+from tests.web.actions.harness.user import User
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field
 
@@ -46,20 +47,29 @@ def test_harassment_text(trial, page):
 @pytest.mark.action("screens/settings/privacy:createPrivacyCard:change")
 def test_privacy_notice(trial, page):
     texts = page.get_by_role("textbox")
+
+    def publish():
+        page.get_by_role("button", name="Publicera", exact=True).click()
+        question = page.get_by_role("button", name="Publicera versionen")
+        # A repetition of the same version is not asked about again.
+        if User(page).rest().dialogs:
+            question.click()
+
     trial(
         "/settings?tab=privacy",
         typing(texts.first, NOTICE),
-        "Publicera",
+        publish,
         typing(texts.last, NOTICE),
         or_says="Version 3 är publicerad",
         history={"membership.privacy_notice but the last": "A published version is kept."},
     )
 
 
-@pytest.mark.action("screens/settings/privacy:createPrivacyCard.renderForm:button")
-def test_going_back_to_the_drafted_notice(trial, embedded):
+@pytest.mark.action("screens/settings/privacy:createPrivacyCard.renderForm.askAndReset:button")
+def test_going_back_to_the_drafted_notice(trial, page, embedded):
     ok(embedded.call("PATCH", "membership", "/privacy-notice/source", {"texts": {"sv": NOTICE}}))
-    trial("/settings?tab=privacy", None, "Gå tillbaka till utkastet")
+    ask = page.get_by_role("button", name="Gå tillbaka till utkastet").click
+    trial("/settings?tab=privacy", ask, "Publicera versionen")
 
 
 @pytest.mark.action("screens/settings/introduction:createIntroductionSettingsCard:change")

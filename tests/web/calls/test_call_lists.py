@@ -152,6 +152,8 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     press_last(page, f"Öppna: {name}")
     expect(page.locator("a[href^='sms:']")).to_have_count(0)
     press_last(page, "Ta bort: Tackade nej")
+    expect(page.get_by_role("dialog")).to_contain_text("som om ingen hade ringt")
+    press_last(page, "Ta bort")
     open_list(page, "Intresserade att ringa", 1)
     assert figures(embedded, unit) == before
 

@@ -111,9 +111,11 @@ def review_privacy_notice(page: Page) -> None:
     follow(page, "Granska texten")
     page.locator("[name='texts.sv']").fill("# Om oss\nVi sparar allt.")
     click(page, "Publicera")
+    click(page, "Publicera versionen")
     expect(page.get_by_role("alert")).to_contain_text("Behåll {retention_periods} i texten")
     page.locator("[name='texts.sv']").fill("# Om oss\n{retention_periods}")
     click(page, "Publicera")
+    click(page, "Publicera versionen")
     expect(page.locator(".toast")).to_contain_text("Version 2 är publicerad.")
 
     page.goto("/integritet")

@@ -133,7 +133,7 @@ export async function openPerson(person, { subject: officerId, scopes }) {
   }
   await openDialog(contactName(person), (close) => {
     const closeAndDiscard = () => close().then(() => discardAsSpam([person]));
-    const history = listHistory(person, officerId, mentorName);
+    const history = listHistory(person, mentorName);
     return html`
       ${renderWarnings(person)} ${renderDetails(person)} ${renderInvitationButtons()} ${renderHistory(history, close)}
       ${callForm?.render(close)}

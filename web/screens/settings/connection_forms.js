@@ -107,13 +107,16 @@ const rightsOf = (values) => ({ scopes: values.get("scopes"), unit: values.get("
  * only the scopes in which `scopes` differs from `earlier_scopes`, so an old page cannot grant a withdrawn scope again.
  * @param {string} name
  * @param {Values} values
+ * @param {Connection["events"]} [events] The events that it gets. They are dropped with the right to read events.
  */
-async function changeRights(name, values) {
+async function changeRights(name, values, events) {
   /** @param {Access["ConnectionPatch"]} body */
   const store = (body) => patch("/access/connections/{name}", { path: { name }, body });
   const { changes, replaced, earlier } = values.diff(rightsOf);
   await store({ ...changes, earlier_scopes: replaced.scopes });
-  return () => store({ ...earlier, earlier_scopes: rightsOf(values).scopes });
+  const { scopes } = rightsOf(values);
+  const dropped = scopes.includes("events:read") ? {} : /** @type {Access["ConnectionPatch"]} */ ({ events });
+  return () => store({ ...earlier, ...dropped, earlier_scopes: scopes });
 }
 
 /**
@@ -175,11 +178,14 @@ export function connect(party) {
  * @param {Connection} connection
  * @param {Unit} party
  */
-export const editConnection = ({ name, scopes, unit, unit_name }, party) =>
+export const editConnection = ({ name, scopes, events, unit, unit_name }, party) =>
   openFormDialog({
     title: `${t("connections.change")}: ${name}`,
     fields: (fields) => html`${scopeField(fields, scopes)}${unitField(fields, { code: unit, name: unit_name }, party)}`,
-    change: async (values) => ({ successMessage: t("connections.changed"), undo: await changeRights(name, values) }),
+    change: async (values) => ({
+      successMessage: t("connections.changed"),
+      undo: await changeRights(name, values, events),
+    }),
   });
 
 /**

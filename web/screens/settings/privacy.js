@@ -4,10 +4,12 @@ import { get, patch } from "../../api/client.js";
 import { limits } from "../../api/limits/membership.js";
 import { formatDay } from "../../texts/formats.js";
 import { publicPaths } from "../../texts/programme.js";
+import { confirm } from "../../ui/dialog.js";
+import { CancelledError } from "../../ui/errors.js";
 import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card } from "../../ui/layout.js";
-import { runMutation } from "../../ui/mutation.js";
+import { confirmAndMutate } from "../../ui/mutation.js";
 import { fetchNotice } from "../../ui/privacy_notice.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { differingTexts, diffTexts, textFields } from "./language_texts.js";
@@ -15,13 +17,17 @@ import { t } from "./texts/index.js";
 
 const PLACEHOLDERS = { periods: "{retention_periods}", age: "{minimum_age}" };
 
-/** @param {Membership["NoticeRequest"]["texts"]} texts */
-const send = (texts) => patch("/membership/privacy-notice/source", { body: { texts } });
+const publishingQuestion = () => ({
+  title: t("settings.privacy_ask"),
+  message: t("settings.privacy_is_lasting"),
+  confirmLabel: t("settings.privacy_confirm"),
+  isDestructive: false,
+});
 
-/** @param {ReturnType<typeof diffTexts>} texts */
-async function publish({ changes, earlier }) {
-  const { version } = await send(changes);
-  return { successMessage: t("settings.privacy_published", { version }), undo: () => send(earlier) };
+/** @param {Membership["NoticeRequest"]["texts"]} texts */
+async function publish(texts) {
+  const { version } = await patch("/membership/privacy-notice/source", { body: { texts } });
+  return { successMessage: t("settings.privacy_published", { version }) };
 }
 
 /** @param {Membership["NoticeResponse"]} notice */
@@ -37,18 +43,22 @@ export function createPrivacyCard() {
   const form = new Form({
     submitLabel: t("settings.privacy_publish"),
     fields: (fields) => textFields(fields, source.value?.texts, options),
-    change: (values) => publish(diffTexts(values)),
+    change: async (values) => {
+      if (!(await confirm(publishingQuestion()))) throw new CancelledError();
+      return publish(diffTexts(values).changes);
+    },
   });
   /** @param {Membership["NoticeSource"]} stored */
   function renderForm({ texts, draft }) {
     const changes = differingTexts(draft, texts);
     async function reset() {
-      const result = await publish({ changes, earlier: differingTexts(texts, draft) });
+      const result = await publish(changes);
       form.discardEdits();
       return result;
     }
     const isEdited = Object.keys(changes).length > 0;
-    form.options.secondary = isEdited ? button(t("settings.privacy_reset"), () => runMutation(reset)) : nothing;
+    const askAndReset = () => confirmAndMutate(publishingQuestion(), reset);
+    form.options.secondary = isEdited ? button(t("settings.privacy_reset"), askAndReset) : nothing;
     return form.render();
   }
   const actions = html`<a href=${publicPaths.privacy} target="_blank">${t("settings.privacy_open")}</a>`;

@@ -56,6 +56,7 @@ LOGS = {
     "mail.mailbox": "Mail that has gone cannot be taken back.",
     "mail.message where is_prepared": "Its deliveries are compared.",
     "mail.delivery where state is sent": "As the mailbox.",
+    "mail.delivery where state is suppressed": "It logs why a mail was not sent.",
     "membership.membership_notice where is_published": "As the mailbox.",
 }
 

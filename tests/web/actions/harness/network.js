@@ -70,13 +70,19 @@
     }
   };
 
+  /** A form that has asked a question stays busy until the user has answered. */
+  function isAsking(element) {
+    const topDialog = [...document.querySelectorAll("dialog[open]")].at(-1);
+    return element.ariaBusy === "true" && topDialog && !topDialog.contains(element);
+  }
+
   function reasonToWait(writeCount) {
     if (isLeaving) return "it is leaving";
     if (document.readyState !== "complete" || !document.querySelector("h1")) return "it has no heading";
     if (load().writes.length < writeCount) return "it has sent none of the action's writes";
     if (requests || timers.size) return `it waits for ${requests} requests and ${timers.size} timers`;
     if (held) return "it is being tapped";
-    const busy = [...document.querySelectorAll(BUSY)].find((element) => element.checkVisibility());
+    const busy = [...document.querySelectorAll(BUSY)].find((element) => element.checkVisibility() && !isAsking(element));
     return busy ? `it shows ${busy.cloneNode().outerHTML}` : "";
   }
 

@@ -239,6 +239,8 @@ export default {
   "roles.vacant": "Vacant",
   "roles.you": "You",
 
+  "reorganise.is_lasting":
+    "This cannot be undone. You can rename or close the unit later, but it stays in the history.",
   "reorganise.created": "{name} is created.",
   "reorganise.merge": "Merge",
   "reorganise.merge_consequence":

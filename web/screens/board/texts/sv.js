@@ -238,6 +238,8 @@ export default {
   "roles.vacant": "Vakant",
   "roles.you": "Du",
 
+  "reorganise.is_lasting":
+    "Det går inte att ångra. Du kan byta namn eller lägga ner senare, men enheten finns kvar i historiken.",
   "reorganise.created": "{name} har skapats.",
   "reorganise.merge": "Slå ihop",
   "reorganise.merge_consequence":

@@ -63,13 +63,13 @@ function create(branch) {
   const codeOf = (/** @type {Values} */ values) => `${branch}-${values.randomId.slice(0, 8)}`;
   return openFormDialog({
     title: t("associations.new"),
-    fields: (fields) => nameField(fields),
+    fields: (fields) => html`${nameField(fields)}<p class="soft">${t("reorganise.is_lasting")}</p>`,
     save: async (values) => {
       const code = codeOf(values);
       const name = values.text("name");
       await checkNameIsFree({ parent: branch }, code, name, t("associations.name_taken"));
       await post("/membership/units", { body: { code, name, kind: "association", parent: branch } });
-      return { successMessage: t("associations.created"), undo: () => patchUnit(code, { open: false }) };
+      return { successMessage: t("associations.created") };
     },
     change: (values) => saveName(values, codeOf(values), { parent: branch }, t("associations.name_taken")),
   });

@@ -41,15 +41,15 @@ const create = (kind, parent) =>
     limits: limits.UnitRequest,
     fields: (fields) => html`
       ${fields.input("name", t("reorganise.name"))}
-      ${fields.input("population", t("targets.population"), { type: "number", isOptional: true, hint: t("reorganise.population_hint") })}`,
+      ${fields.input("population", t("targets.population"), { type: "number", isOptional: true, hint: t("reorganise.population_hint") })}
+      <p class="soft">${t("reorganise.is_lasting")}</p>`,
     save: async (values) => {
       const name = values.text("name");
       const code = codeOf(name, values.id);
       await checkNameIsFree({ kind }, code, name, t("reorganise.name_taken"));
       const population = values.optional("population") ? values.number("population") : null;
       await post("/membership/units", { body: { code, name, kind, parent, population } });
-      const undo = () => patchUnit(code, { open: false });
-      return { successMessage: t("reorganise.created", { name }), undo, stored: code };
+      return { successMessage: t("reorganise.created", { name }), stored: code };
     },
     change: async (values, first) => {
       // Only the name of a stored unit can be edited.

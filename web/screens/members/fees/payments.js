@@ -102,12 +102,12 @@ export function openFeeForm(member, suggestedDay) {
    * @param {import("../../../ui/fields.js").Values} values
    */
   const isAboutExemption = (values) => canExempt && (wasExempt || values.isChecked("is_fee_exempt"));
-  const warning = member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`;
+  const note = member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`;
   return openFormDialog({
     title: member.name,
     fields: (f) => html`
       <p>${shown.person.paid_until ? t("fees.now", { day: formatDay(shown.person.paid_until) }) : t("fees.now_unknown")}</p>
-      ${isAboutExemption(f.values) ? nothing : html`${f.input("paid_until", t("person.paid_until"), field)}${warning}`}
+      ${isAboutExemption(f.values) ? nothing : html`${f.input("paid_until", t("person.paid_until"), field)}${note}`}
       ${canExempt ? f.checkbox("is_fee_exempt", t("fees.exempt"), { value: wasExempt }) : nothing}`,
     change: async (values, first) => {
       const kind = isAboutExemption(values) ? "exemption" : "payment";
@@ -122,9 +122,8 @@ export function openFeeForm(member, suggestedDay) {
 }
 
 /**
- * Records a payment with one tap, except where the form is needed. A payment confirms an unconfirmed member, which
- * cannot be undone, so the form warns of that first. The form also lets the officer check a day in the past, or correct
- * a mistyped year.
+ * Records a payment with one tap, except where the form is needed. The form says that a payment confirms an
+ * unconfirmed member, and lets the officer check a day in the past, or correct a mistyped year.
  * @param {Fee} member
  */
 export function recordPayment(member) {

@@ -1,9 +1,12 @@
 /** How the forms about a person save. Each change names the revision that the officer saw, and so does its undo. */
 
 /** @import { Values } from "../../../ui/fields.js" */
+/** @import { Question } from "../../../ui/dialog.js" */
 /** @import { MutationResult } from "../../../ui/mutation.js" */
 import { get } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
+import { confirm } from "../../../ui/dialog.js";
+import { CancelledError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { PERSON_PURPOSES } from "./layout.js";
 
@@ -56,11 +59,15 @@ export function shownMember(member) {
  * @param {Values} values
  * @param {(values: Values) => T} toBody
  * @param {(body: Partial<T> & {revision: string}) => Promise<{revision: string}>} send
+ * @param {{fields: string[], question: Question}} [final] A change of these fields has no undo, and so is asked about.
  * @returns {Promise<MutationResult | undefined>}
  */
-export async function saveChanges(shown, values, toBody, send) {
+export async function saveChanges(shown, values, toBody, send, final) {
   const { changes, earlier } = values.diff(toBody);
+  const isFinal = (/** @type {object} */ changed) => final?.fields.some((name) => name in changed);
+  if (final && isFinal(changes) && !(await confirm(final.question))) throw new CancelledError();
   if (Object.keys(changes).length) await shown.send((revision) => send({ ...changes, revision }));
   if (!Object.keys(earlier).length) return;
+  if (isFinal(earlier)) return { successMessage: t("person.saved") };
   return { successMessage: t("person.saved"), undo: () => send({ ...earlier, revision: shown.revision }) };
 }

@@ -206,6 +206,11 @@ function openDetailsForm(member, vocabulary) {
       competences: checkedInStoredOrder(competences, values.all("competences")),
     };
   }
+  const question = {
+    title: t("person.sign_in_ask"),
+    message: t("person.sign_in_about"),
+    confirmLabel: t("person.change_anyway"),
+  };
   return openFormDialog({
     title: t("person.change_details"),
     isWide: true,
@@ -217,6 +222,6 @@ function openDetailsForm(member, vocabulary) {
       return html`${personal ? renderRegistrarFields(fields, shown.person, personal) : nothing}
         ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`;
     },
-    change: (values) => saveChanges(shown, values, toBody, sendPatch),
+    change: (values) => saveChanges(shown, values, toBody, sendPatch, { fields: member.sign_in_fields, question }),
   });
 }

@@ -67,15 +67,20 @@ function openDetailsForm(prospect, vocabulary) {
     ...readContactFields(values),
     interests: checkedInStoredOrder(shown.person.interests, values.all("interests")),
   });
+  /** @param {Membership["ProspectPatch"]} body */
+  const sendPatch = (body) =>
+    patch("/membership/prospects/{prospect_id}", { path, body, purpose: PERSON_PURPOSES.change });
+  const question = {
+    title: t("person.email_ask"),
+    message: t("person.email_about"),
+    confirmLabel: t("person.change_anyway"),
+  };
   return openFormDialog({
     title: t("person.change_details"),
     limits: limits.ProspectPatch,
     fields: (fields) => html`${renderContactFields(fields, shown.person.to_call?.contact ?? {})}
       ${vocabulary.field(fields, "interests", shown.person.interests)}`,
-    change: (values) =>
-      saveChanges(shown, values, toBody, (body) =>
-        patch("/membership/prospects/{prospect_id}", { path, body, purpose: PERSON_PURPOSES.change }),
-      ),
+    change: (values) => saveChanges(shown, values, toBody, sendPatch, { fields: ["email"], question }),
   });
 }
 

@@ -36,7 +36,7 @@ export default {
   "duplicates.other_numbers": "They have different personal numbers, so they are probably two people.",
   "duplicates.paid_until": "Paid until",
   "fees.confirms":
-    "This person joined through the public form. A payment confirms the membership, unless the {role.register} must first compare it with an earlier one. That cannot be undone.",
+    "This person joined through the public form. A payment confirms the membership, unless the {role.register} must first compare it with an earlier one.",
   "fees.day": "A new payment lasts until",
   "fees.due": { one: "One member still has time to pay", other: "{count} members still have time to pay" },
   "fees.empty.due": "No fee has run out recently.",
@@ -524,6 +524,13 @@ export default {
   "person.details": "Details",
   "person.change": "Change",
   "person.change_details": "Change details",
+  "person.change_anyway": "Change the details",
+  "person.sign_in_ask": "Change what the member signs in with?",
+  "person.sign_in_about":
+    "The member is signed out, and cannot answer the consultations that are open now. A notice goes to the address from before the change. This cannot be undone.",
+  "person.email_ask": "Change the e-mail address?",
+  "person.email_about":
+    "If the person has confirmed their address to get mailings, the new one must be confirmed first. This cannot be undone.",
   "person.email_hint": "If you change it, a notice is sent to the old address.",
   "person.language": "Language",
   "person.personal_number": "Personal number",

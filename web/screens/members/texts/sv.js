@@ -36,7 +36,7 @@ export default {
   "duplicates.other_numbers": "De har olika personnummer, så de är troligen två personer.",
   "duplicates.paid_until": "Betald till",
   "fees.confirms":
-    "Personen gick med via formuläret på webben. En betalning bekräftar medlemskapet, om inte en {role.register} först måste jämföra det med ett tidigare. Det går inte att ångra.",
+    "Personen gick med via formuläret på webben. En betalning bekräftar medlemskapet, om inte en {role.register} först måste jämföra det med ett tidigare.",
   "fees.day": "En ny betalning gäller till",
   "fees.due": {
     one: "En medlem har fortfarande tid på sig att betala",
@@ -533,6 +533,13 @@ export default {
   "person.details": "Uppgifter",
   "person.change": "Ändra",
   "person.change_details": "Ändra uppgifter",
+  "person.change_anyway": "Ändra uppgifterna",
+  "person.sign_in_ask": "Ändra det som medlemmen loggar in med?",
+  "person.sign_in_about":
+    "Medlemmen loggas ut, och kan inte svara i de rådslag som är öppna nu. Ett besked går till den adress som gäller före ändringen. Det går inte att ångra.",
+  "person.email_ask": "Ändra e-postadressen?",
+  "person.email_about":
+    "Om personen har bekräftat sin adress för att få utskick måste den nya bekräftas först. Det går inte att ångra.",
   "person.email_hint": "Om du byter adress skickas ett besked till den gamla.",
   "person.language": "Språk",
   "person.personal_number": "Personnummer",

@@ -104,13 +104,15 @@ def test_officers_export_omits_readings_by_samtals_services(
     assert [access["who"] for access in result["access_log"]] == ["a clerk"]
 
 
-def test_export_omits_only_binary_columns_and_link_owner(database: Database, vault: Vault) -> None:
+def test_export_omits_only_binary_and_listed_columns(database: Database, vault: Vault) -> None:
     result = exported(database, vault, create_member(database, vault).id)
 
     left_out = [c for c in Member.__table__.columns if c.key not in result["member"]]
     assert "digest" in [column.key for column in left_out]
     assert [column.key for column in left_out if not isinstance(column.type, LargeBinary)] == [
-        "invited_by"
+        "invited_by",
+        "confirmed_for",  # It points to the payment, calls and roles, which are exported.
+        "before_edits",  # It has hashes, and earlier values of exported columns.
     ]
     assert set(result["member"]["personal"]) == set(PERSONAL_FIELDS)
 

@@ -30,7 +30,7 @@ SCOPES = (
     "campaign:read",
     "campaign:write",
 )
-PURPOSE = {"X-Purpose": "Appointing the party's chair"}
+PURPOSE = {"X-Purpose": "Setting up Samtal"}
 
 
 def find_or_register_member(

@@ -55,9 +55,16 @@ class OwnConversation:
     can_void: bool
 
 
+@dataclass(frozen=True, kw_only=True)
+class LoggedOwnConversation(OwnConversation):
+    """A report that has just been made. `unit_name` names the unit for which it counts."""
+
+    unit_name: str
+
+
 def log_conversation(
     session: Session, tree: Tree, member: CurrentMember, request: OwnConversationRequest
-) -> Created[OwnConversation]:
+) -> Created[LoggedOwnConversation]:
     """Log a conversation report in the member's unit, enforcing the limits for members."""
     report = ConversationRequest(
         **vars(request), unit=member.require_confirmed_unit(), logged_by=str(member.id)
@@ -71,7 +78,9 @@ def log_conversation(
         check_limits=lambda checked_report: _check_limits(session, checked_report),
     )
     created = outcome.result()
-    return Created(describe_report(created.value), is_new=created.is_new)
+    unit_name = tree.check_known(created.value.unit).name
+    logged = LoggedOwnConversation(**vars(describe_report(created.value)), unit_name=unit_name)
+    return Created(logged, is_new=created.is_new)
 
 
 def _check_limits(session: Session, report: ConversationRequest) -> None:

@@ -64,8 +64,11 @@ class MailingEntrypoints(MailBase):
     def count_audience(self, tree: Tree, body: schemas.CountRequest) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
-        audience = audiences.audience_of(body)
-        counts = audiences.count_audience(self.database, self.lookups(), audience, body.sent_as)
+        return self._count(body, body.sent_as)
+
+    def _count(self, addressees: schemas.Addressees, sent_as: str) -> schemas.AudienceResponse:
+        audience = audiences.audience_of(addressees)
+        counts = audiences.count_audience(self.database, self.lookups(), audience, sent_as)
         return schemas.AudienceResponse(**counts, local_mailbox=self._uses_local_mailbox())
 
     @http(
@@ -133,7 +136,7 @@ class MailingEntrypoints(MailBase):
     )
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
-    ) -> Created[schemas.MessageResponse]:
+    ) -> Created[schemas.StartedInvitation]:
         """Invite members to an activity, a course or a consultation.
 
         Inviting a whole list or setting `send_at` also needs the scope `mail:send`. For a
@@ -144,9 +147,15 @@ class MailingEntrypoints(MailBase):
         is_to_whole_list = body.member_ids is None
         if is_to_whole_list or body.send_at:
             self.caller.require("mail:send")
-        if self._is_stored(body.id):
-            return self._replay(tree, body)
-        return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
+        with self.database.read_only() as session:
+            stored = session.get(Message, body.id)
+        message = stored or new_invitation(self.lookups(), tree, self.caller, body)
+        # Counting asks membership, which can fail, so it comes before anything is stored.
+        sent_as = "summons" if message.is_summons else "invitation"
+        audience = None if is_to_whole_list else self._count(body, sent_as)
+        created = self._replay(tree, body) if stored else self._create(tree, message)
+        started = schemas.StartedInvitation(**vars(created.value), audience=audience)
+        return Created(started, is_new=created.is_new)
 
     @http("GET", "/fee-reminders/preview", "membership:fees")
     def preview_fee_reminder(

@@ -200,3 +200,14 @@ class MessagesQuery(UnitPageQuery):
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
     message_ids: Annotated[list[UUID], Length(1, MAX_CONFIRMED), check_distinct]
+
+
+@dataclass(frozen=True, kw_only=True)
+class StartedInvitation(MessageResponse):
+    """An invitation that has been accepted for sending.
+
+    If it is to `member_ids`, `audience` says how many of them can get it, and why the others
+    cannot. Count a whole list with `POST /audience`.
+    """
+
+    audience: AudienceResponse | None

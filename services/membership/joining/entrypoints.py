@@ -78,7 +78,7 @@ class InterestEntrypoints(EntrypointsBase):
     )
     def discard_interest(
         self, session: Session, body: interest_schemas.DiscardRequest
-    ) -> interest_schemas.InterestResponse:
+    ) -> interest_schemas.DiscardResponse:
         """Discard as spam everything that these prospects sent through the public form.
 
         A prospect is also erased and removed from the recruitment statistics, unless an officer has
@@ -91,7 +91,8 @@ class InterestEntrypoints(EntrypointsBase):
         for prospect in prospects:
             if submissions.discard_submissions(session, prospect):
                 record_each_change(session, {prospect.id: prospect.unit})
-        return interest_schemas.InterestResponse()
+        erased = submissions.count_erased(session, body.prospect_ids)
+        return interest_schemas.DiscardResponse(erased=erased, kept=len(prospects) - erased)
 
     @http("GET", "/me/link", "me")
     def get_my_link(self, session: Session, vault: Vault) -> personal_links.PersonalLink:

@@ -71,6 +71,13 @@ class WithdrawalRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class DiscardResponse:
+    erased: int
+    kept: int
+    """The number of prospects who stay, because they were also registered in another way."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class InterestResponse:
     """An empty object, so that the response does not reveal whether the person is known."""
 

@@ -36,6 +36,7 @@ from infra.database.change_queries import (
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.events.event import Event
+from infra.localisation.texts import TEXTS
 from infra.programme.tree import Tree
 from infra.service import event_handler, http, timer
 from infra.service.base import LIST_CHANGES
@@ -110,7 +111,7 @@ from services.membership.privacy.readers import AccessQuery, AccessResponse, des
 from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.register.merging.snapshots import has_voidable_merge
 
-OWN_EXPORT = "Eget registerutdrag"
+OWN_EXPORT = TEXTS["purposes"]["own_export"]
 """The purpose that is logged when members export their own data: "own extract" in Swedish."""
 
 

@@ -10,10 +10,12 @@ from infra.core.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
 from services.campaign.conversations import own_conversations
 from services.campaign.conversations.corrections import void_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.own_conversations import (
+    LoggedOwnConversation,
     OwnConversation,
     OwnConversationRequest,
 )
@@ -29,7 +31,7 @@ ANNA, BO = (
 pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-def report(session: Session, member: CurrentMember = ANNA, **changes: Any) -> OwnConversation:
+def report(session: Session, member: CurrentMember = ANNA, **changes: Any) -> LoggedOwnConversation:
     request = OwnConversationRequest(**{"arena": "own_network", "held_on": TODAY, **changes})
     return own_conversations.log_conversation(
         session, units.load_tree(session), member, request
@@ -38,9 +40,12 @@ def report(session: Session, member: CurrentMember = ANNA, **changes: Any) -> Ow
 
 def test_report_belongs_to_member_and_their_unit(session: Session) -> None:
     own = report(session, count=3)
+    assert own.unit_name == units.load_tree(session).check_known(ANNA.require_unit()).name
 
     assert session.get_one(Conversation, own.id).unit == "1280"
-    assert own_conversations.list_conversations(session, ANNA, Paging()).items == [own]
+    assert own_conversations.list_conversations(session, ANNA, Paging()).items == [
+        from_attributes(OwnConversation, own)
+    ]
     assert not own_conversations.list_conversations(session, BO, Paging()).items
     with pytest.raises(NotFound):
         own_conversations.get_voidable_report(session, BO, own.id)
@@ -58,7 +63,9 @@ def test_daily_limit_ignores_replays_mistakes_and_other_members(session: Session
         session, own_conversations.get_voidable_report(session, ANNA, full.id).id, "mistake"
     )
     again = report(session)
-    assert own_conversations.list_conversations(session, ANNA, Paging()).items == [again]
+    assert own_conversations.list_conversations(session, ANNA, Paging()).items == [
+        from_attributes(OwnConversation, again)
+    ]
 
 
 def test_voided_reports_are_limited(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -82,6 +82,17 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
     assert counts["recipients"] == 1
 
 
+def test_invitation_says_how_many_of_the_chosen_it_cannot_reach(mail: MailSystem) -> None:
+    member_ids = [mail.join("2583").id, mail.join("2583", email=None).id]
+    request = {"id": str(uuid4()), "kind": "activity", "about_id": mail.plan_activity("2583")}
+
+    for _ in range(2):
+        sent = mail.post(
+            "mail", "/invitations", request | {"unit": "2583", "member_ids": member_ids}
+        )
+        assert (sent["audience"]["recipients"], sent["audience"]["no_address"]) == (1, 1)
+
+
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:
     chosen = mail.join("2583")
     other = mail.join("2583")

@@ -121,7 +121,8 @@ def test_spam_is_discarded_together_or_not_at_all(embedded: System) -> None:
     assert names <= set(prospects(embedded).values())
 
     for _ in range(2):
-        assert membership.post("/prospects/discard", {"prospect_ids": spam})[0] == 200
+        answer = membership.post("/prospects/discard", {"prospect_ids": spam})
+        assert answer == (200, {"erased": 2, "kept": 0})
     assert names.isdisjoint(prospects(embedded).values())
 
 

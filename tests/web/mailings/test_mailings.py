@@ -204,6 +204,23 @@ def test_reloaded_draft_is_not_sent_without_its_files(page: Page, embedded: Syst
     expect(page.get_by_role("dialog")).to_contain_text("Kallelse.pdf.")
 
 
+def test_stopping_says_that_it_came_too_late(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    sign_in(page, embedded, "secretary", unit)
+    embedded.settle()
+    draft = {"unit": unit, "subject": "Hann före", "text": TEXT}
+    mailing = embedded.call("POST", "mail", "/mailings", draft).json()
+    embedded.settle_mail()
+    # The page shows the mailing as it was before it was sent.
+    page.route(f"**/mail/messages/{mailing['id']}", lambda route: route.fulfill(json=mailing))
+    page.goto(f"/mailings/{mailing['id']}")
+
+    press(page, "Stoppa utskicket")
+    press(page.get_by_role("dialog"), "Stoppa utskicket")
+
+    expect_toast(page, "Utskicket var redan klart")
+
+
 def test_mailing_without_any_e_mail_asks_about_letters(page: Page, embedded: System) -> None:
     unit = unused_branch()
     joined_on = today().isoformat()

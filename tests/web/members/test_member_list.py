@@ -105,7 +105,7 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
             field.select_option(field.get_by_text(title).get_attribute("value"))
         page.get_by_role("button", name="Bjud in 1 medlem").click()
         expect(page.get_by_role("dialog")).to_have_count(0)
-        expect(page.get_by_text("Inbjudan är på väg.")).to_be_visible()
+        expect(page.get_by_text("når ingen med e-post. En medlem saknar")).to_be_visible()
 
     messages = embedded.call("GET", "mail", f"/messages?unit={SMALL_BRANCH}").json()["items"]
     assert {message["subject"] for message in messages} == {"Byskolan", "Tala"}

@@ -82,7 +82,7 @@ def open_consultation(page: Page, system: System) -> None:
 def extend(page: Page) -> None:
     choose_more(page, "Förläng")
     press_last(page, "Förläng")
-    expect(page.get_by_text("Rådslaget är förlängt.")).to_be_visible()
+    expect(page.get_by_text("Rådslaget är förlängt till")).to_be_visible()
 
 
 def take_part(phone: Page) -> None:

@@ -154,9 +154,14 @@ export async function discardAsSpam(prospects) {
     confirmLabel: t("calls.spam_one"),
   };
   await confirmAndMutate(question, async () => {
-    await post("/membership/prospects/discard", { body: { prospect_ids: prospects.map(({ id }) => id) } });
+    const body = { prospect_ids: prospects.map(({ id }) => id) };
+    const { erased, kept } = await post("/membership/prospects/discard", { body });
+    const sentences = [
+      erased && t("calls.spam_done", { count: erased }),
+      kept && t("calls.spam_kept", { count: kept }),
+    ];
     // If a single row has changed, a long list need not return to its first page.
     const rowId = count === 1 ? prospects[0]?.id : undefined;
-    return { successMessage: t("calls.spam_done", { count }), rowId };
+    return { successMessage: sentences.filter(Boolean).join(" "), isIncomplete: kept > 0, rowId };
   });
 }

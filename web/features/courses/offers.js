@@ -76,8 +76,11 @@ export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: 
     const session_id = values.text("session_id");
     if (way === "enrol") return enrolMembers(session_id, memberIds);
     if (way === "talked") return recordConversations(values, memberIds);
-    await message.invite(values, { unit, kind: "course", about_id: session_id, member_ids: memberIds });
-    return { successMessage: message.describeSending(values, t("courses.invited")) };
+    return message.invite(
+      values,
+      { unit, kind: "course", about_id: session_id, member_ids: memberIds },
+      t("courses.invited"),
+    );
   }
 
   const form = new Form({

@@ -86,6 +86,23 @@ function preview(text) {
 /** @type {(name: string, cause: Cause) => string} */
 const describeRefusal = (name, cause) => t(`mailings.file.${cause}`, { name });
 
+/**
+ * Returns a sentence that says when a scheduled message will be sent.
+ * @param {string | null} sendAt
+ * @param {string} ifAtOnce The sentence otherwise.
+ */
+export const describeSending = (sendAt, ifAtOnce) =>
+  sendAt ? t("mailings.scheduled_about", { when: formatInstant(sendAt) }) : ifAtOnce;
+
+/** @param {Mail["AudienceResponse"]} audience */
+function describeSkipped({ no_address, bounced_before, unsubscribed }) {
+  const count = no_address + bounced_before;
+  return [
+    count && t("invite.skipped.no_address", { count }),
+    unsubscribed && t("invite.skipped.unsubscribed", { count: unsubscribed }),
+  ].filter(Boolean);
+}
+
 /** A form renders these fields with `render`, and saves through `send` or `invite`. */
 export class MessageFields {
   /**
@@ -226,24 +243,18 @@ export class MessageFields {
   }
 
   /**
-   * Sends an invitation, which gets the form's id.
+   * Sends an invitation, which gets the form's id. The result says whom of the chosen members it cannot reach.
    * @param {Values} values
    * @param {Mail["InvitationRequest"]} invitation
+   * @param {string} ifAtOnce The confirmation, unless the invitation is scheduled or reaches nobody.
    */
-  invite(values, invitation) {
-    return this.send(values, (message) =>
+  async invite(values, invitation, ifAtOnce) {
+    const { send_at, audience } = await this.send(values, (message) =>
       post("/mail/invitations", { body: { id: values.id, ...invitation, ...message } }),
     );
-  }
-
-  /**
-   * Returns a sentence that says when a scheduled message will be sent.
-   * @param {Values} values
-   * @param {string} ifAtOnce The sentence otherwise.
-   */
-  describeSending(values, ifAtOnce) {
-    const sendAt = sendAtIn(values);
-    return sendAt ? t("mailings.scheduled_about", { when: formatInstant(sendAt) }) : ifAtOnce;
+    const skipped = audience ? describeSkipped(audience) : [];
+    const outcome = audience?.recipients === 0 && !send_at ? t("invite.nobody") : describeSending(send_at, ifAtOnce);
+    return { successMessage: [outcome, ...skipped].join(" "), isIncomplete: skipped.length > 0 };
   }
 
   /**
@@ -253,6 +264,6 @@ export class MessageFields {
   summary(values) {
     const names = filesIn(values).map(({ name }) => name);
     const attached = names.length ? t("mailings.files_summary", { names: names.join(", ") }) : "";
-    return `${attached} ${this.describeSending(values, "")}`.trim();
+    return `${attached} ${describeSending(sendAtIn(values), "")}`.trim();
   }
 }

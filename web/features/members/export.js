@@ -15,7 +15,7 @@
 
 /** @import { Language } from "../../texts/programme.js" */
 import { changeFor, labelFor, loadLanguage, titleFor, wordFor } from "../../texts/export/index.js";
-import { formatDate, languageName, today } from "../../texts/formats.js";
+import { countryName, formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
 import { programme, publicPaths } from "../../texts/programme.js";
 import { loadTranslation } from "../../texts/stored/index.js";
@@ -91,7 +91,7 @@ function formatScalar(context, field, text) {
   // The version of the privacy notice that the person was shown gets the URL at which they can read it again.
   if (field.endsWith("notice_version")) return `${text} (${location.origin}${publicPaths.privacy}?version=${text})`;
   if (field === "language") return languageName(text, locale);
-  if (field === "country") return new Intl.DisplayNames(locale, { type: "region" }).of(text) ?? text;
+  if (field === "country") return countryName(text, locale);
   if (field === "purpose") return context.translatePurpose(text);
   // `field` names one of the person's details, such as "paid_until".
   if (field === "field") return labelFor(text, language);
@@ -202,15 +202,17 @@ function renderList(context, rows) {
 /**
  * @param {Context} context
  * @param {string} service
- * @param {Row} lists By name. An empty list is skipped, and so is a value that is not a list.
+ * @param {Row} lists By name. A list with nothing to show is skipped, and so is a value that is not a list.
  */
 function renderChapter(context, service, lists) {
   const { language } = context;
   const content = [];
   for (const [listName, rows] of Object.entries(lists)) {
-    if (!Array.isArray(rows) || !rows.length) continue;
+    if (!Array.isArray(rows)) continue;
+    const shownRows = rows.map(prepareRow).filter((row) => factsOf(context, row).length);
+    if (!shownRows.length) continue;
     content.push(element("h3", escapeHtml(titleFor(listName, language))));
-    content.push(renderList(context, rows.map(prepareRow)));
+    content.push(renderList(context, shownRows));
   }
   if (!content.length) content.push(element("p", titleFor("nothing", language)));
   const heading = element("h2", escapeHtml(titleFor(service, language)));

@@ -11,6 +11,7 @@ import { Form } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { emptyState } from "../../ui/layout.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { buildUrl } from "../../ui/url.js";
 import { renderNoSession } from "../courses/no_session.js";
 import { aboutSession } from "../courses/words.js";
 import { MessageFields } from "../mail/message_fields.js";
@@ -103,10 +104,12 @@ function invite(kind, invited, unitOrCode) {
       ${message.render(fields)}
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
-      await message.invite(values, { unit, kind, about_id: values.text("about_id"), ...selection });
+      const invitation = { unit, kind, about_id: values.text("about_id"), ...selection };
+      const result = await message.invite(values, invitation, t("invite.done"));
       isSent = true;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
-      return { successMessage: message.describeSending(values, t("invite.done")), rowId };
+      // A whole list is counted while it is sent, so its result is on the mailing's page.
+      return selection.member_ids ? { ...result, rowId } : { ...result, href: buildUrl(`/mailings/${values.id}`) };
     },
     formatError: ({ errors }) => (errors.member_ids ? t("invite.not_members") : undefined),
   });

@@ -93,7 +93,7 @@ export async function addMentor(unit, purpose) {
     const { items } = await get("/membership/roles", { query: { ...newRole, own: true, open: true } });
     const isMentorAlready = items.length > 0;
     // The user has what they wanted, so this is not shown as an error.
-    if (isMentorAlready) return { successMessage: t("roles.refused.held") };
+    if (isMentorAlready) return { successMessage: t("roles.refused.held"), isIncomplete: true };
     return startRole(newRole, member.contact.name);
   });
 }

@@ -1,6 +1,8 @@
 /** The mailings that wait for a chair, because their author may no longer send them. */
 
+/** @import { Action } from "../../ui/mutation.js" */
 import { getAll, post } from "../../api/client.js";
+import { stopMailing } from "../../features/mail/stopping.js";
 import { formatInstant } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, itemList } from "../../ui/layout.js";
@@ -12,34 +14,37 @@ import { t } from "./texts/index.js";
 /** @typedef {"confirm" | "stop"} Decision */
 /** @typedef {Mail["MessageResponse"]} Mailing */
 
-/** @param {Mailing[]} mailings */
-const confirmAll = (mailings) =>
-  post("/mail/messages/confirm", { body: { message_ids: mailings.map(({ id }) => id) } });
+/**
+ * Another officer may have stopped some of the mailings since the page was loaded.
+ * @param {Mailing[]} mailings
+ */
+async function confirmAll(mailings) {
+  const { items } = await post("/mail/messages/confirm", { body: { message_ids: mailings.map(({ id }) => id) } });
+  const subjects = items.filter(({ stopped_at }) => stopped_at).map(({ subject }) => subject);
+  if (!subjects.length) return { successMessage: t("paused.confirm_done") };
+  const confirmed = subjects.length < items.length ? t("paused.confirm_done") : "";
+  const stopped = t("paused.already_stopped", { subjects: subjects.join(", ") });
+  return { successMessage: `${confirmed} ${stopped}`.trim(), isIncomplete: true };
+}
 
-/** @param {Mailing} mailing */
-const stop = ({ id }) => post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
-
-/** @type {(decision: Decision, title: string, send: () => Promise<unknown>) => unknown} */
+/** @type {(decision: Decision, title: string, send: Action) => unknown} */
 function decide(decision, title, send) {
   const confirmLabel = t(`paused.${decision}`);
   const message = t(`paused.${decision}_about`);
-  return confirmAndMutate({ title, confirmLabel, message, isDestructive: decision === "stop" }, async () => {
-    await send();
-    return { successMessage: t(`paused.${decision}_done`) };
-  });
+  return confirmAndMutate({ title, confirmLabel, message, isDestructive: decision === "stop" }, send);
 }
 
 /** @param {Mailing} mailing */
 function rowOf(mailing) {
   const subject = mailing.subject ?? "";
-  /** @type {(decision: Decision, send: () => Promise<unknown>) => unknown} */
+  /** @type {(decision: Decision, send: Action) => unknown} */
   const renderChoice = (decision, send) =>
     button(t(`paused.${decision}`), () => decide(decision, subject, send), { ariaContext: subject });
   return {
     title: html`<a href=${buildUrl(`/mailings/${mailing.id}`)}>${subject}</a>`,
     description: t("paused.due", { when: formatInstant(mailing.due_at) }),
     trailing: html`<div class="buttons">
-      ${renderChoice("confirm", () => confirmAll([mailing]))}${renderChoice("stop", () => stop(mailing))}</div>`,
+      ${renderChoice("confirm", () => confirmAll([mailing]))}${renderChoice("stop", () => stopMailing(mailing))}</div>`,
   };
 }
 

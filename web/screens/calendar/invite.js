@@ -77,11 +77,8 @@ export function openInvitationForm({ id: about_id, kind, unit, unit_name, board_
       const counts = await count(selection);
       if (!counts.recipients && !describeLetters(counts, selection))
         throw new ValidationError({ member_list: t("mailings.nobody") });
-      await message.invite(values, { unit, kind: "activity", about_id, ...selection });
-      return {
-        successMessage: message.describeSending(values, t("invite.done")),
-        href: buildUrl(`/mailings/${values.id}`),
-      };
+      const result = await message.invite(values, { unit, kind: "activity", about_id, ...selection }, t("invite.done"));
+      return { ...result, href: buildUrl(`/mailings/${values.id}`) };
     },
   });
   const audience = createStaticResource(() => count(selectionIn(form.values)));

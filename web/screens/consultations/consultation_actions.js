@@ -76,8 +76,11 @@ function openExtendForm({ id, closes_at }) {
       ${fields.input("closes_at", t("consultations.last_day"), lastDayOptions)}`,
     save: async (values) => {
       const body = { closes_at: instantOf(values.text("closes_at"), "23:59") };
-      await post("/campaign/consultations/{consultation_id}/extend", { path: { consultation_id: id }, body });
-      return { successMessage: t("consultations.extended") };
+      const extended = await post("/campaign/consultations/{consultation_id}/extend", {
+        path: { consultation_id: id },
+        body,
+      });
+      return { successMessage: t("consultations.extended", { day: formatMoment(extended.closes_at) }) };
     },
   });
 }

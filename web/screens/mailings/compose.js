@@ -18,7 +18,7 @@ import { lookUp, post } from "../../api/client.js";
 import { limits } from "../../api/limits/mail.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { tabStorage } from "../../api/storage.js";
-import { MessageFields } from "../../features/mail/message_fields.js";
+import { describeSending, MessageFields } from "../../features/mail/message_fields.js";
 import {
   choiceOf,
   describeAudience,
@@ -245,8 +245,9 @@ class Composer {
     const id = this.draft.id ?? values.id;
     this.#storeSentId(id);
     const mailing = { id, ...this.#selectionIn(values), ...this.#content(values) };
+    let sent;
     try {
-      await this.message.send(values, (message) => post("/mail/mailings", { body: { ...message, ...mailing } }));
+      sent = await this.message.send(values, (message) => post("/mail/mailings", { body: { ...message, ...mailing } }));
     } catch (error) {
       if (!hasErrorCode(error, "id_in_use")) throw error;
       // It went out with other content before the reload. Say so, and let a further attempt be a new mailing.
@@ -254,7 +255,7 @@ class Composer {
       throw new ValidationError({ id: t("mailings.already_sent") });
     }
     tabStorage.removeItem(this.storageKey);
-    const successMessage = this.message.describeSending(values, t("mailings.send_done"));
+    const successMessage = describeSending(sent.send_at, t("mailings.send_done"));
     return { successMessage, goTo: buildUrl(`/mailings/${id}`) };
   }
 }

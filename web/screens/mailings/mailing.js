@@ -15,6 +15,7 @@
 import { get, post } from "../../api/client.js";
 import { describeFile, formattedText } from "../../features/mail/formatted_text.js";
 import { describeSelection } from "../../features/mail/selection.js";
+import { stopMailing } from "../../features/mail/stopping.js";
 import { isRemoved, renderTakedownButton } from "../../features/takedown.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
 import { html, nothing } from "../../ui/html.js";
@@ -44,12 +45,6 @@ import { t } from "./texts/index.js";
  */
 const STATES = ["sent", "waiting", "suppressed", "bounced", "failed", "unknown"];
 
-/**
- * Stops a mailing, whether or not it has started, and returns it.
- * @param {Mailing} mailing
- */
-const postStop = ({ id }) => post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
-
 /** @param {Mailing} mailing */
 function stopSending(mailing) {
   const question = {
@@ -57,10 +52,7 @@ function stopSending(mailing) {
     message: t("mailings.stop_about"),
     confirmLabel: t("mailings.stop"),
   };
-  return confirmAndMutate(question, async () => {
-    await postStop(mailing);
-    return { successMessage: t("mailings.stop_done") };
-  });
+  return confirmAndMutate(question, () => stopMailing(mailing));
 }
 
 /** @param {Mailing} mailing */
@@ -71,12 +63,7 @@ function cancelScheduled(mailing) {
     confirmLabel: t("mailings.cancel"),
     cancelLabel: t("action.keep"),
   };
-  return confirmAndMutate(question, async () => {
-    const { deliveries } = await postStop(mailing);
-    // Deliveries are created when sending starts, which may have happened while the question was on the screen.
-    const hadStarted = deliveries.length > 0;
-    return { successMessage: t(hadStarted ? "mailings.cancel_late" : "mailings.cancel_done") };
-  });
+  return confirmAndMutate(question, () => stopMailing(mailing));
 }
 
 /** @param {Mailing} mailing */

@@ -13,7 +13,7 @@
 /** @import { ErrorFormatter } from "../../ui/errors.js" */
 /** @import { Activity } from "./activities.js" */
 import { post } from "../../api/client.js";
-import { formatLongDay } from "../../texts/formats.js";
+import { formatLongDay, formatTime } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
@@ -56,12 +56,26 @@ function askIfRemote(activity) {
 }
 
 /**
+ * Names the activity as the server has it, because it may have been moved since the page was loaded.
+ *
+ * @param {Campaign["SignupReceipt"]} receipt
+ */
+function describeReceipt({ title, starts_at, all_day, place, remote, dates: count, waiting_dates }) {
+  const when = `${formatLongDay(starts_at)} ${all_day ? "" : formatTime(starts_at)}`.trim();
+  const activity = [title, when, !remote && place].filter(Boolean).join(", ");
+  if (count === 1)
+    return t(waiting_dates ? "own_activities.now_waiting" : "own_activities.now_signed_up", { activity });
+  const queues = waiting_dates ? t("own_activities.now_in_full_series", { count: waiting_dates }) : "";
+  return `${t("own_activities.now_in_series", { count, activity })} ${queues}`.trim();
+}
+
+/**
  * @param {Activity} activity
  * @param {boolean | null} remote
  */
 async function signUpForOneDate(activity, remote) {
   const signup = await post("/campaign/me/signups", { body: { activity_id: activity.id, remote, series: false } });
-  const successMessage = t(signup.status === "waiting" ? "own_activities.now_waiting" : "own_activities.now_signed_up");
+  const successMessage = describeReceipt(signup);
   return { successMessage, undo: () => postCancel(signup.id, false) };
 }
 
@@ -71,8 +85,7 @@ async function signUpForOneDate(activity, remote) {
  */
 async function signUpForRemainingDates({ id, remainingDates }, remote) {
   const signup = await post("/campaign/me/signups", { body: { activity_id: id, remote, series: true } });
-  const waitsForSomeDate = !remote && remainingDates.some((date) => !date.signup && date.free_seats === 0);
-  const successMessage = t(waitsForSomeDate ? "own_activities.now_in_full_series" : "own_activities.now_in_series");
+  const successMessage = describeReceipt(signup);
   // An undo cancels all remaining dates, so it would also cancel any sign-up that the member had before.
   const hadSignups = remainingDates.some((date) => date.signup);
   if (hadSignups) return { successMessage };

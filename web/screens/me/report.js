@@ -68,10 +68,7 @@ function renderOnlineFields(fields, campaigns) {
     ${campaigns.length ? fields.select("campaign_id", t("own_conversations.campaign"), choices, options) : nothing}`;
 }
 
-/**
- * @param {string} unit The name of the unit that the report counts for.
- */
-function openReport(unit) {
+function openReport() {
   const day = today();
   const topics = createStaticResource(async () => {
     const all = await getAll("/campaign/me/conversation-topics", {});
@@ -117,7 +114,7 @@ function openReport(unit) {
       ${fields.select("topics", t("own_conversations.topic"), [NO_CHOICE, ...(topics.value ?? [])], topicFieldOptions)}
       ${renderDayField(fields)}`,
     async save(values) {
-      const { count } = await post("/campaign/me/conversations", { body: readReport(values, day) });
+      const { count, unit_name: unit } = await post("/campaign/me/conversations", { body: readReport(values, day) });
       return { successMessage: t("own_conversations.reported", { count, unit }), undo: () => voidOwnReport(values.id) };
     },
   });
@@ -131,7 +128,6 @@ function openReport(unit) {
 export function renderOwnReportButton({ value: me, error }, isMain = true) {
   const mayReport = me ? Boolean(me.confirmed_at) : Boolean(error);
   if (!mayReport) return nothing;
-  const open = () => openReport(me?.unit_name ?? t("own_conversations.unknown_unit"));
   const variant = isMain ? "primary" : "secondary";
-  return html`<div class="main-action">${button(t("own_conversations.report"), open, { variant, icon: "messages-square" })}</div>`;
+  return html`<div class="main-action">${button(t("own_conversations.report"), openReport, { variant, icon: "messages-square" })}</div>`;
 }

@@ -102,8 +102,9 @@ async function storeChange(name, values, webhook) {
   const { replaced } = values.diff((from) => deliveryOf(from, webhook));
   // The server refuses the change if somebody else has made one, or the secret header could go to their URL.
   const earlier = { ...deliveryOf(values, webhook), ...replaced };
-  await put("/access/connections/{name}/webhook", { path: { name }, body: { ...bodyOf(values, webhook), earlier } });
-  return { successMessage: t("webhook.saved") };
+  const body = { ...bodyOf(values, webhook), earlier };
+  const { suspended_at } = await put("/access/connections/{name}/webhook", { path: { name }, body });
+  return { successMessage: t(suspended_at ? "webhook.saved_suspended" : "webhook.saved") };
 }
 
 /** @type {(name: string, findWebhook: FindWebhook) => void} */

@@ -15,12 +15,13 @@ const SAMTALS_PURPOSES = [
   "purpose.merge",
   "purpose.merge_void",
   "purpose.own_change",
+  "purpose.own_export",
   "purpose.finding_leader",
   "purpose.appointing",
   "purpose.new_prospect",
   "purpose.breach",
   "purpose.duplicate_check",
-  "purpose.first_chair",
+  "purpose.setup",
   "purpose.import_rows",
 ];
 

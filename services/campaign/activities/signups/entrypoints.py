@@ -23,6 +23,7 @@ from services.campaign.activities.own_activities import OwnActivity, OwnSignup
 from services.campaign.activities.own_signups import OwnCancelRequest, OwnSignupRequest
 from services.campaign.activities.permissions import OrganisedActivity, check_open_or_reachable
 from services.campaign.activities.signups import public_signups, schemas, use_cases
+from services.campaign.activities.signups.receipts import SignupReceipt, describe_receipt
 from services.campaign.activities.signups.schemas import SignupResponse
 from services.campaign.known_members import signed_in_member, units_of_members
 from services.campaign.member_merges import lock_merges
@@ -100,12 +101,15 @@ class SignupEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         return own_activities.list_activities(session, tree, member, query)
 
-    @http("POST", "/me/signups", "me", response=OwnSignup)
-    def create_own_signup(self, session: Session, tree: Tree, body: OwnSignupRequest) -> Signup:
+    @http("POST", "/me/signups", "me")
+    def create_own_signup(
+        self, session: Session, tree: Tree, body: OwnSignupRequest
+    ) -> SignupReceipt:
         """Sign the caller up. If the activity is full, they join the waiting list."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
-        return own_signups.sign_up(session, tree, member, body)
+        signup = own_signups.sign_up(session, tree, member, body)
+        return describe_receipt(session, signup, series=body.series)
 
     @http(
         "POST",

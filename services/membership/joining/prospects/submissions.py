@@ -103,6 +103,12 @@ def discard_submissions(session: Session, prospect: Prospect) -> bool:
     return False
 
 
+def count_erased(session: Session, prospect_ids: Collection[UUID]) -> int:
+    """Return how many of the prospects have been erased together with their submissions."""
+    query = select(Prospect.id).where(Prospect.id.in_(prospect_ids), Prospect.status == WITHDRAWN)
+    return len(session.scalars(query).all())
+
+
 def _delete_submissions(
     session: Session,
     prospect: Prospect,

@@ -67,5 +67,10 @@ export default {
   "calls.spam_one": "Discard as spam",
   "calls.spam_question": "Discard {count} as spam?",
   "calls.spam_consequence": "The details and the sign-ups to activities are deleted for good.",
+  "calls.spam_kept": {
+    one: "One person stays, because they were also registered in another way. What came through the form is deleted.",
+    other:
+      "{count} people stay, because they were also registered in another way. What came through the form is deleted.",
+  },
   "calls.spam_done": { one: "{count} discarded as spam.", other: "{count} discarded as spam." },
 };

@@ -66,5 +66,10 @@ export default {
   "calls.spam_one": "Ta bort som skräp",
   "calls.spam_question": "Ta bort {count} som skräp?",
   "calls.spam_consequence": "Uppgifterna och anmälningarna till möten försvinner för gott.",
+  "calls.spam_kept": {
+    one: "En person står kvar, eftersom den också är registrerad på annat sätt. Det som kom genom formuläret är borttaget.",
+    other:
+      "{count} personer står kvar, eftersom de också är registrerade på annat sätt. Det som kom genom formuläret är borttaget.",
+  },
   "calls.spam_done": { one: "{count} borttagen som skräp.", other: "{count} borttagna som skräp." },
 };

@@ -20,6 +20,15 @@ export default {
   "contact.replies": "Replies go to",
   "contact.who_changes": "The {role.leadership} can set an address of your own under Board.",
   "invite.text": "Your own words",
+  "invite.nobody": "The invitation reaches nobody by e-mail.",
+  "invite.skipped.no_address": {
+    one: "One member has no working e-mail address, and is skipped.",
+    other: "{count} members have no working e-mail address, and are skipped.",
+  },
+  "invite.skipped.unsubscribed": {
+    one: "One member has turned invitations off, and is skipped.",
+    other: "{count} members have turned invitations off, and are skipped.",
+  },
   "mailings.holders_of": "Every {role} in the units below",
   "mailings.list.all": "All members",
   "mailings.list.board": "The board",
@@ -65,5 +74,11 @@ export default {
   "mailings.send_at_hint": "Leave empty to send now. Until that time, you can cancel under Mailings.",
   "mailings.send_at_invalid":
     "Choose a time in the next six months. An invitation must be sent before the activity or course starts.",
+  "mailings.stop_done": "The mailing is stopped.",
+  "mailings.stop_done_after": {
+    one: "The mailing is stopped. One message had already been sent.",
+    other: "The mailing is stopped. {count} messages had already been sent.",
+  },
+  "mailings.stop_too_late": "The mailing had already finished, so there was nothing to stop.",
   "mailings.will_get": { one: "{count} member will get it", other: "{count} members will get it" },
 };

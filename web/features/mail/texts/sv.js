@@ -19,6 +19,15 @@ export default {
   "contact.replies": "Svar går till",
   "contact.who_changes": "Den som är {role.leadership} kan ange en egen adress under Styrelse.",
   "invite.text": "Egen hälsning",
+  "invite.nobody": "Inbjudan når ingen med e-post.",
+  "invite.skipped.no_address": {
+    one: "En medlem saknar fungerande e-postadress och hoppas över.",
+    other: "{count} medlemmar saknar fungerande e-postadress och hoppas över.",
+  },
+  "invite.skipped.unsubscribed": {
+    one: "En medlem har tackat nej till inbjudningar och hoppas över.",
+    other: "{count} medlemmar har tackat nej till inbjudningar och hoppas över.",
+  },
   "mailings.holders_of": "Alla som är {role} i enheterna under",
   "mailings.list.all": "Alla medlemmar",
   "mailings.list.board": "Styrelsen",
@@ -63,5 +72,11 @@ export default {
   "mailings.send_at_hint": "Lämna tomt för att skicka nu. Fram till dess kan du avbryta under Utskick.",
   "mailings.send_at_invalid":
     "Välj en tid inom ett halvår framåt. En inbjudan måste skickas innan mötet eller kursen börjar.",
+  "mailings.stop_done": "Utskicket är stoppat.",
+  "mailings.stop_done_after": {
+    one: "Utskicket är stoppat. Ett mejl var redan skickat.",
+    other: "Utskicket är stoppat. {count} mejl var redan skickade.",
+  },
+  "mailings.stop_too_late": "Utskicket var redan klart, så det fanns inget att stoppa.",
   "mailings.will_get": { one: "{count} medlem får mejlet", other: "{count} medlemmar får mejlet" },
 };

@@ -130,6 +130,7 @@ export default {
 
   "paused.title": "Paused mailings",
   "paused.about": "Their author no longer has the right to send them, or is unknown. They wait for your decision.",
+  "paused.already_stopped": "Already stopped by somebody else, and not sent: {subjects}.",
   "paused.due": "Sending time: {when}",
   "paused.confirm": "Confirm",
   "paused.confirm_all": "Confirm all {count}",
@@ -137,7 +138,6 @@ export default {
   "paused.confirm_done": "Confirmed.",
   "paused.stop": "Stop",
   "paused.stop_about": "The mailing will not be sent.",
-  "paused.stop_done": "Stopped.",
   "picture.of_unit": "The picture is public. Without one, your pages show a pattern.",
   "public_page.hidden": "The page does not say how many members you have.",
   "public_page.hide": "Hide the number of members",

@@ -130,6 +130,7 @@ export default {
 
   "paused.title": "Pausade utskick",
   "paused.about": "Den som lade in dem har inte längre behörighet, eller är okänd. De väntar på ditt beslut.",
+  "paused.already_stopped": "Redan stoppat av någon annan, och skickas inte: {subjects}.",
   "paused.due": "Tid för utskick: {when}",
   "paused.confirm": "Bekräfta",
   "paused.confirm_all": "Bekräfta alla {count}",
@@ -137,7 +138,6 @@ export default {
   "paused.confirm_done": "Bekräftat.",
   "paused.stop": "Stoppa",
   "paused.stop_about": "Utskicket skickas inte.",
-  "paused.stop_done": "Stoppat.",
   "picture.of_unit": "Bilden är offentlig. Utan bild visar era sidor ett mönster.",
   "public_page.hidden": "Sidan visar inte hur många medlemmar ni har.",
   "public_page.hide": "Dölj antalet medlemmar",

@@ -25,9 +25,10 @@ const PAGE_ROWS = 25;
  */
 async function decide({ id, applicant, unit_name }, decision) {
   const name = applicant?.name ?? "";
+  const isMember = applicant?.known?.relation === "member";
   const isAgreed = await confirm({
     title: t(`applications.${decision}_title`, { name }),
-    message: t(`applications.${decision}_about`, { unit: unit_name }),
+    message: t(isMember ? `applications.${decision}_member` : `applications.${decision}_about`, { unit: unit_name }),
     confirmLabel: t(`applications.${decision}`),
     isDestructive: decision === "decline",
   });

@@ -4,12 +4,16 @@ export default {
   "applications.approve": "Approve",
   "applications.approve_about": "The person is a member in {unit} from today, and gets a welcome by mail.",
   "applications.approve_done": "{name} is a member.",
+  "applications.approve_member":
+    "The person is already a member. The application leaves the list, but the membership does not change, and no welcome is mailed.",
   "applications.approve_title": "Approve {name}?",
   "applications.contact": "Contact",
   "applications.decline": "Decline",
   "applications.decline_about":
     "The person is told by mail, and does not become a member in {unit}. This cannot be undone.",
   "applications.decline_done": "The application from {name} is declined.",
+  "applications.decline_member":
+    "The person is told by mail that the application is declined, but stays a member. This cannot be undone.",
   "applications.decline_title": "Decline the application from {name}?",
   "applications.former_member": "Was a member before",
   "applications.kept":

@@ -4,12 +4,16 @@ export default {
   "applications.approve": "Godkänn",
   "applications.approve_about": "Personen är medlem i {unit} från i dag, och får ett välkomstmejl.",
   "applications.approve_done": "{name} är medlem.",
+  "applications.approve_member":
+    "Personen är redan medlem. Ansökan försvinner från listan, men medlemskapet ändras inte och inget välkomstmejl skickas.",
   "applications.approve_title": "Godkänna {name}?",
   "applications.contact": "Kontakt",
   "applications.decline": "Avslå",
   "applications.decline_about":
     "Personen får besked med e-post, och blir inte medlem i {unit}. Det går inte att ångra.",
   "applications.decline_done": "Ansökan från {name} är avslagen.",
+  "applications.decline_member":
+    "Personen får ett mejl om att ansökan är avslagen, men är fortfarande medlem. Det går inte att ångra.",
   "applications.decline_title": "Avslå ansökan från {name}?",
   "applications.former_member": "Har varit medlem förut",
   "applications.kept": "Alla här har bekräftat sin e-postadress. En ansökan utan besked tas bort efter 90 dagar.",

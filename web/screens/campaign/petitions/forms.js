@@ -129,8 +129,11 @@ export function closePetition({ id }) {
  * The outcome is mailed to those who signed online, unless their details were deleted after `names_until`.
  * @param {Petition} petition
  */
-export function openOutcomeForm({ id, online, names_until }) {
-  const isMailed = online > 0 && today() <= names_until;
+const hasSignersToMail = ({ online, names_until }) => online > 0 && today() <= names_until;
+
+/** @param {Petition} petition */
+export function openOutcomeForm(petition) {
+  const isMailed = hasSignersToMail(petition);
   const hint = `${t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed")} ${t("formatting.links")}`;
   return openFormDialog({
     title: t("petitions.tell"),
@@ -139,8 +142,11 @@ export function openOutcomeForm({ id, online, names_until }) {
       fields.textarea("outcome", t("petitions.outcome"), { ...limits.OutcomeRequest.outcome, rows: 6, hint }),
     save: async (values) => {
       const body = { outcome: values.text("outcome") };
-      await post("/membership/petitions/{petition_id}/outcome", { path: { petition_id: id }, body });
-      return { successMessage: t(isMailed ? "petitions.told" : "petitions.saved") };
+      const saved = await post("/membership/petitions/{petition_id}/outcome", {
+        path: { petition_id: petition.id },
+        body,
+      });
+      return { successMessage: t(hasSignersToMail(saved) ? "petitions.told" : "petitions.saved") };
     },
   });
 }

@@ -13,14 +13,15 @@ export default {
   "consultations.extend": "Extend",
   "consultations.extend_about":
     "You can extend a consultation once, by at most {days} days. The members’ links keep working, but no new e-mail is sent, so tell them about the new day.",
-  "consultations.extended": "The consultation has been extended.",
+  "consultations.extended": "The consultation has been extended until {day}.",
   "consultations.file": "consultation.xlsx",
   "consultations.download": "Download for Excel",
   "consultations.have_answered": "answered",
   "consultations.list.local": "Local consultations",
   "consultations.list.own": "Our consultations",
   "consultations.mail": "Mail the question",
-  "consultations.mail_about": "Each member of {unit} gets a link to answer with. Mail cannot be taken back.",
+  "consultations.mail_about":
+    "The members of {unit} who may answer get a link by e-mail, unless they lack a working address or have turned such mail off. Mail cannot be taken back.",
   "consultations.none": "No consultations yet. Choose {button} to ask the members.",
   "consultations.opens": "Opens {day}",
   "consultations.overdue": "The answer was due {day}",

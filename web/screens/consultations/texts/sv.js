@@ -13,14 +13,15 @@ export default {
   "consultations.extend": "Förläng",
   "consultations.extend_about":
     "Ett rådslag kan förlängas en gång, med högst {days} dagar. Medlemmarnas länkar fortsätter att fungera, men inget nytt mejl skickas, så berätta gärna om det nya datumet.",
-  "consultations.extended": "Rådslaget är förlängt.",
+  "consultations.extended": "Rådslaget är förlängt till {day}.",
   "consultations.file": "radslag.xlsx",
   "consultations.download": "Hämta som Excel",
   "consultations.have_answered": "har svarat",
   "consultations.list.local": "Lokala rådslag",
   "consultations.list.own": "Våra rådslag",
   "consultations.mail": "Mejla frågan",
-  "consultations.mail_about": "Medlemmarna i {unit} får var sin länk att svara med. Mejl kan inte tas tillbaka.",
+  "consultations.mail_about":
+    "De medlemmar i {unit} som får svara får en länk med e-post, om de har en adress som fungerar och inte har tackat nej till sådana mejl. Mejl kan inte tas tillbaka.",
   "consultations.none": "Inga rådslag än. Välj {button} för att fråga medlemmarna.",
   "consultations.opens": "Öppnar {day}",
   "consultations.overdue": "Svaret skulle ha kommit {day}",

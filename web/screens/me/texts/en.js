@@ -195,7 +195,7 @@ export default {
   "me.leave": "Leave {party.the}",
   "me.leave_about": "If you only want less mail, you can turn it off on this page.",
   "me.leave_consequence":
-    "Your membership ends today. You lose your seats at courses and activities, and can no longer sign in. Download your data first if you want it. Your {branch.one} can erase what is stored about you.",
+    "Your membership ends today, and we confirm that by e-mail. You lose your seats at courses and activities, and can no longer sign in. Download your data first if you want it. Your {branch.one} can erase what is stored about you.",
   "me.leave_heading": "End your membership",
   "me.leave_last_chair": "You are {party.the}'s only {role.leadership}. Appoint another one first.",
   "me.leave_roles": "Your roles end too.",
@@ -326,7 +326,6 @@ export default {
     "You can report {limit} conversations a day. Ask the {role.campaigns} to report the rest.",
   "own_conversations.topic": "What was it about?",
   "own_conversations.topic_hint": "The topic shows only in totals.",
-  "own_conversations.unknown_unit": "{party.the}",
   "own_conversations.where": "Where, or with whom?",
 
   "own_canvass.join": "Join in",
@@ -351,11 +350,14 @@ export default {
   "own_activities.hide_dates": "Hide later dates",
   "own_activities.none": "No activities are planned right now. They show here when your {branch.one} plans them.",
   "own_activities.now_cancelled": "You have withdrawn.",
-  "own_activities.now_in_full_series": "You are signed up. Some dates are full, and there you are on the waiting list.",
-  "own_activities.now_in_series": "You are signed up for all dates. Welcome!",
-  "own_activities.now_signed_up": "You are signed up. Welcome!",
+  "own_activities.now_in_full_series": {
+    one: "One of them is full, so there you are on the waiting list.",
+    other: "{count} of them are full, so there you are on the waiting list.",
+  },
+  "own_activities.now_in_series": "You are signed up for {count} dates, beginning with {activity}.",
+  "own_activities.now_signed_up": "You are signed up for {activity}. Welcome!",
   "own_activities.now_waiting":
-    "The activity is full, so you are on the waiting list. You get an e-mail if a seat becomes free.",
+    "It is full, so you are on the waiting list for {activity}. You get an e-mail if a seat becomes free.",
   "own_activities.open_link": "Join the meeting",
   "own_activities.or_remote": "{place} or online",
   "own_activities.signed_up": "Signed up",

@@ -192,7 +192,7 @@ export default {
   "me.leave": "Gå ur {party.the}",
   "me.leave_about": "Vill du bara ha färre mejl kan du stänga av dem här på sidan.",
   "me.leave_consequence":
-    "Medlemskapet upphör i dag. Du förlorar dina platser på kurser och möten, och kan inte längre logga in. Hämta ditt registerutdrag först om du vill ha det. {Branch.the} kan radera det som finns sparat om dig.",
+    "Medlemskapet upphör i dag, och vi bekräftar det med ett mejl. Du förlorar dina platser på kurser och möten, och kan inte längre logga in. Hämta ditt registerutdrag först om du vill ha det. {Branch.the} kan radera det som finns sparat om dig.",
   "me.leave_heading": "Avsluta medlemskapet",
   "me.leave_last_chair": "Du är {party.the}s enda {role.leadership}. Utse en till först.",
   "me.leave_roles": "Dina uppdrag upphör också.",
@@ -319,7 +319,6 @@ export default {
   "own_conversations.too_many": "Du kan rapportera {limit} samtal per dag. Be {role.campaigns} rapportera resten.",
   "own_conversations.topic": "Vad handlade det om?",
   "own_conversations.topic_hint": "Ämnet syns bara i summor.",
-  "own_conversations.unknown_unit": "{party.the}",
   "own_conversations.where": "Var, eller med vem?",
 
   "own_canvass.join": "Var med",
@@ -344,10 +343,14 @@ export default {
   "own_activities.hide_dates": "Dölj senare datum",
   "own_activities.none": "Inga möten är planerade just nu. De visas här när {branch.the} planerar dem.",
   "own_activities.now_cancelled": "Du är avanmäld.",
-  "own_activities.now_in_full_series": "Du är anmäld. Vissa gånger är fulla, och då står du i kö.",
-  "own_activities.now_in_series": "Du är anmäld till alla gånger. Välkommen!",
-  "own_activities.now_signed_up": "Du är anmäld. Välkommen!",
-  "own_activities.now_waiting": "Mötet är fullt, så du står i kö. Du får ett mejl om en plats blir ledig.",
+  "own_activities.now_in_full_series": {
+    one: "En av dem är full, så då står du i kö.",
+    other: "{count} av dem är fulla, så då står du i kö.",
+  },
+  "own_activities.now_in_series": "Du är anmäld till {count} gånger, med början på {activity}.",
+  "own_activities.now_signed_up": "Du är anmäld till {activity}. Välkommen!",
+  "own_activities.now_waiting":
+    "Det är fullt, så du står i kö till {activity}. Du får ett mejl om en plats blir ledig.",
   "own_activities.open_link": "Anslut till mötet",
   "own_activities.or_remote": "{place} eller på distans",
   "own_activities.signed_up": "Anmäld",

@@ -71,11 +71,15 @@ class Participants:
 
     The lists are kept even if the activity or course session is cancelled. `guest_paths` maps a
     prospect's id to the path of the page on which they can withdraw their sign-up.
+
+    `earlier_ids` are the earlier dates of an activity's series. An invitation to one of them also
+    listed this date.
     """
 
     seated: list[UUID]
     waiting: list[UUID]
     guest_paths: Mapping[str, str] = field(default_factory=dict)
+    earlier_ids: list[UUID] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

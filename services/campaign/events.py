@@ -18,4 +18,4 @@ class MailRequested(MailRequest, CampaignEvent, subject="mail/{kind}"):
     `to_ids` are the ids of people, or of records such as proposals.
     """
 
-    kind: Literal["host_accepted", "host_declined", "proposal_outcome"]
+    kind: Literal["host_accepted", "host_declined", "proposal_outcome", "signup_refused"]

@@ -20,6 +20,7 @@ class MailRequested(MailRequest, MembershipEvent, subject="mail/{kind}"):
 
     kind: Literal[
         "address_code",
+        "code_limit",
         "joining",
         "joining_declined",
         "large_read",
@@ -29,5 +30,6 @@ class MailRequested(MailRequest, MembershipEvent, subject="mail/{kind}"):
         "payment_changed",
         "petition_outcome",
         "signature_code",
+        "signup_limit",
         "subscription",
     ]

@@ -74,10 +74,7 @@ def test_left_proof_signs_nobody_in_and_reveals_no_member(embedded: System) -> N
         ({"name": "Vera Utan"}, "We have your application"),
     ):
         form = joining(left | changes)
-        assert ok(post(embedded, "/joining", form)) == {
-            "is_confirmed": True,
-            "is_over_limit": False,
-        }
+        assert ok(post(embedded, "/joining", form)) == {"is_confirmed": True}
         token = {"token": form["token"]}
         status = post(embedded, "/joining/confirm", {**token, "email": email, "code": link["code"]})
         assert status.status_code == 422

@@ -107,7 +107,10 @@ export const conversation = new Memory("sessionStorage", "conversation", MONTH_M
  */
 export const isSignedIn = new Memory("localStorage", "joined", 3 * MONTH_MS);
 
-/** @typedef {{token: string | null, unit: string, title: string, about: string, dates: string[], wantsMail: boolean}} Receipt */
+/**
+ * `isSignedUp` is true if the page knows that a sign-up counts, and `awaitsMail` if a mail will tell.
+ * @typedef {{token: string | null, unit: string, title: string, about: string, dates: string[], wantsMail: boolean, isSignedUp?: boolean, awaitsMail?: boolean}} Receipt
+ */
 
 /**
  * What this tab has sent, the latest first. A receipt holds no name or number.

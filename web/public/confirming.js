@@ -65,7 +65,6 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
  * @property {string} token
  * @property {string} [email] Missing if the form was sent from another tab or device.
  * @property {string} [requestId] A joiner's confirmation repeats this id, so that the log connects the two requests.
- * @property {boolean} [isOverLimit] The e-mail address has had too many codes, so the visitor must use an earlier one.
  * @property {number} at When it was sent, in milliseconds.
  */
 
@@ -160,7 +159,7 @@ forms.join = async (form) => {
     rememberVisitor({ name, email, phone });
     // The response is the same for members and strangers, so that it does not reveal who is a member already.
     if (response.is_confirmed) thankJoiner(STEP.resultByMail, unit);
-    else askForCode({ token: body.token, email, requestId, isOverLimit: response.is_over_limit, at: Date.now() });
+    else askForCode({ token: body.token, email, requestId, at: Date.now() });
   } catch (error) {
     if (!hasErrorCode(error, "too_young")) throw error;
     await showTooYoung(unit);
@@ -182,9 +181,9 @@ async function checkMailStatus() {
 function askForCode(submission) {
   lastAttempt = NO_ATTEMPT;
   pending.write(submission);
-  const { email, isOverLimit } = submission;
+  const { email } = submission;
   // The last two values hide any warning that `previewLink` has shown.
-  showTemplate(STEP.enterCode, { email, isOverLimit, isBadLink: false, isLinkUnread: false });
+  showTemplate(STEP.enterCode, { email, isBadLink: false, isLinkUnread: false });
   checkMailStatus();
 }
 

@@ -17,6 +17,7 @@
 
 /** @import { Receipt } from "../api/visitor.js" */
 import * as stored from "../api/visitor.js";
+import { recheckActivity, signUpIfOwn } from "./activity.js";
 import {
   actions,
   afterUpdate,
@@ -42,7 +43,7 @@ import {
 } from "./view.js";
 
 /** The page shows one step at a time. These are the ids of their templates. The first step has no template. */
-const STEP = { first: null, callForm: "call", thanks: "asked" };
+const STEP = { first: null, callForm: "call", thanks: "asked", /** Thanks a guest without promising a sign-up. */ received: "received" };
 
 /**
  * @typedef {object} Attempt
@@ -144,8 +145,11 @@ function storeReceipt(receipt, replacedToken = null) {
   stored.receipts.write([receipt, ...remaining]);
 }
 
-/** @type {(form: HTMLFormElement, unit: string) => void} */
-const thank = (form, unit) => showTemplate(STEP.thanks, { place: findBranchName(form, unit) || pageData.place });
+/** @type {(form: HTMLFormElement, unit: string, receipt: Attempt["receipt"]) => void} */
+function thank(form, unit, { isSignedUp, awaitsMail }) {
+  const step = form.dataset.activity && !isSignedUp ? STEP.received : STEP.thanks;
+  showTemplate(step, { place: findBranchName(form, unit) || pageData.place, awaitsMail });
+}
 
 forms.interest = async (form) => {
   const email = textOf(form, "email") || null;
@@ -156,6 +160,9 @@ forms.interest = async (form) => {
   const hasTickedMail = isChecked(form, "wants_mail");
   if (!email && !phone) throw new Refusal("no_contact");
   if (!email && hasTickedMail) throw new Refusal("invalid", ["email"]);
+  const activityState = form.dataset.activity ? await recheckActivity(form) : null;
+  if (activityState === "changed") return;
+  if (activityState && (await signUpIfOwn(form, contactDetails))) return;
   /** @type {Attempt["request"]} */
   const request = {
     ...contactDetails,
@@ -174,15 +181,20 @@ forms.interest = async (form) => {
     // If this browser has just confirmed the e-mail address for another form, the proof spares a second confirmation.
     proof: stored.confirmed.read()?.proof ?? null,
   };
-  await sendInterest(request, describeRequest(form, unit));
+  // An e-mail address may be over its daily limit, and only a mail to it may say so.
+  const outcome = { isSignedUp: activityState === "unchanged" && !email, awaitsMail: Boolean(email) };
+  const receipt = { ...describeRequest(form, unit), ...outcome };
+  await sendInterest(request, receipt);
   rememberVisitor(contactDetails);
-  thank(form, unit);
+  thank(form, unit, receipt);
 };
 
 /** Returns the token in the link of a mailed invitation, `#i=…`, or undefined. */
 const readInvitationToken = () => /^[0-9a-f]{64}/.exec(getHashParam("i") ?? "")?.[0];
 
 forms.invited = async (form) => {
+  const activityState = await recheckActivity(form);
+  if (activityState === "changed") return;
   /** @type {Membership["InvitedSignupRequest"]} */
   const body = {
     invitation_token: readInvitationToken() ?? "",
@@ -198,8 +210,9 @@ forms.invited = async (form) => {
   }
   const unit = pageData.unit ?? "";
   // An invited guest's receipt has no link.
-  storeReceipt({ ...describeRequest(form, unit), token: null, wantsMail: false });
-  thank(form, unit);
+  const receipt = { ...describeRequest(form, unit), isSignedUp: activityState === "unchanged" };
+  storeReceipt({ ...receipt, token: null, wantsMail: false });
+  thank(form, unit, receipt);
 };
 
 // The visitor is not the invited person, and gets the ordinary form. Nothing is sent.
@@ -227,14 +240,14 @@ actions.askForCall = (button) => {
 };
 
 /** @param {string} activityId */
-function hasSignedUpFor(activityId) {
+function findReceiptFor(activityId) {
   const receipts = stored.receipts.read() ?? [];
-  return receipts.some(({ dates: activityIds }) => activityIds.includes(activityId));
+  return receipts.find(({ dates: activityIds }) => activityIds.includes(activityId));
 }
 
-/** A listed activity has a tag, `data-signed-up="<its id>"`, which is shown once the visitor has signed up. */
+/** A listed activity has a tag, `data-signed-up="<its id>"`, which is shown once the visitor has sent its form. */
 function showSignedUpTags() {
-  for (const tag of findAll("[data-signed-up]")) tag.hidden = !hasSignedUpFor(tag.dataset.signedUp ?? "");
+  for (const tag of findAll("[data-signed-up]")) tag.hidden = !findReceiptFor(tag.dataset.signedUp ?? "");
 }
 
 /** @param {Receipt} receipt */
@@ -256,8 +269,9 @@ afterUpdate.push(showSignedUpTags, showReceipts);
 
 /** On an activity's page, thanks a visitor who has signed up already, or else shows the right one of the two forms. */
 export function resumeSignup() {
-  const activityId = findForm("interest")?.dataset.activity;
-  if (!activityId) return;
-  if (hasSignedUpFor(activityId)) showTemplate(STEP.thanks);
+  const form = findForm("interest");
+  if (!form?.dataset.activity) return;
+  const receipt = findReceiptFor(form.dataset.activity);
+  if (receipt) thank(form, receipt.unit, receipt);
   else updateValues({ isInvited: Boolean(readInvitationToken()) });
 }

@@ -29,6 +29,7 @@ const UUID_PATTERN = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
  * @property {string[]} languages The codes of the languages in which the page exists, such as "sv".
  * @property {string | null} unit The code of the local branch that the page belongs to, if any.
  * @property {string | null} place The name of that branch.
+ * @property {string} timeZone The party's time zone, in which the page shows every time.
  * @property {number | null} noticeVersion The version of the privacy notice that the page links to.
  * @property {Record<string, string>} errors The error messages for the visitor, by error code.
  */

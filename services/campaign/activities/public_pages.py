@@ -1,7 +1,6 @@
 """The open activities that the public pages show."""
 
 from collections.abc import Sequence
-from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import select
@@ -9,7 +8,6 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.public_pages import PublicActivitiesRequest, PublicActivity, PublicDate
 from infra.domain.pictures import PublicPicture, find_pictures
-from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
@@ -57,13 +55,12 @@ def _find_with_later_dates(session: Session, tree: Tree, activity_id: UUID) -> l
 
 def _describe(dates: Sequence[Activity], picture: PublicPicture | None) -> PublicActivity:
     first, *later = dates
-    is_upcoming = first.status == "planned" and first.ends_at > clock.now()
-    ending: Literal["cancelled", "over"] = "cancelled" if first.status == "cancelled" else "over"
+    is_upcoming = first.public_stage == "upcoming"
     names_leader = is_upcoming and first.has_leader and first.leader_is_public
     return from_attributes(
         PublicActivity,
         first,
-        stage="upcoming" if is_upcoming else ending,
+        stage=first.public_stage,
         later_dates=[from_attributes(PublicDate, activity) for activity in later],
         leader_id=first.leader_id if names_leader else None,
         # A host who has stepped down can return, and then sees who signed up meanwhile.

@@ -5,7 +5,7 @@ Importing this module also registers which changes publish ActivityChanged: see 
 
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from marshmallow import validate
@@ -232,6 +232,7 @@ class OpenActivity:
     series_id: UUID | None
     series_every: str | None
     status: Annotated[str, ChoiceField(*STATUSES)]
+    stage: Literal["upcoming", "over", "cancelled"]
     picture: PublicPicture | None
     starts_at: datetime
     ends_at: datetime

@@ -21,6 +21,7 @@ from infra.validation.schema import load
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, settle_waiting
 from services.mail.messages.models import Message, morning_of
+from services.mail.messages.summoned import find_summoned
 from services.mail.preferences.preferences import unsubscribed
 from services.mail.preferences.reminder_limit import lock_reminded
 from services.mail.sending.queueing import add_deliveries
@@ -41,7 +42,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
                 continue
             if KINDS[message.kind].asks_question and _postpone(database, lookups, message):
                 continue
-            _add_page(database, message.id, _next_page(lookups, message))
+            _add_page(database, message.id, _next_page(database, lookups, message))
             has_progressed = True
     return has_progressed
 
@@ -74,10 +75,10 @@ def _invitation_time(question: Question) -> datetime:
     return morning if question.opens_at < morning < question.closes_at else question.opens_at
 
 
-def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
+def _next_page(database: Database, lookups: Lookups, message: Message) -> AudiencePage:
     """Fetch the next page of the message's audience, or without one, all its participants."""
     if message.audience is None:
-        return _only_page(_find_participants(lookups, message))
+        return _only_page(_find_participants(database, lookups, message))
     try:
         if message.is_to_debtors:
             request = {name: message.audience.get(name) for name in ("units", "after")}
@@ -87,7 +88,7 @@ def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
         return _only_page([])
 
 
-def _find_participants(lookups: Lookups, message: Message) -> list[UUID]:
+def _find_participants(database: Database, lookups: Lookups, message: Message) -> list[UUID]:
     people: list[UUID] = []
     with suppress(NotFound):  # The activity or course session has been deleted.
         for occasion_id in message.occasion_ids:
@@ -95,6 +96,9 @@ def _find_participants(lookups: Lookups, message: Message) -> list[UUID]:
             people += participants.seated
             if not KINDS[message.kind].skips_waiting_list:
                 people += participants.waiting
+            if KINDS[message.kind].reaches_summoned:
+                meeting = lookups.occasion(message.source or "", occasion_id)
+                people += find_summoned(database, lookups, meeting, participants)
     return people
 
 

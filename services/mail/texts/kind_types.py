@@ -104,6 +104,8 @@ class Kind:
     reaches_former_members: bool = False
     skips_waiting_list: bool = False
     """Whether a message to all participants goes only to those with a seat."""
+    reaches_summoned: bool = False
+    """Whether a message to all participants also goes to those who were summoned to the meeting."""
     asks_question: bool = False
     """Whether it waits until its question opens, and keeps secret who was asked."""
     is_once_per_household: bool = False

@@ -105,7 +105,8 @@ MOVED = OccasionKind(
     visitor_priority=URGENT_VISITOR,
     is_outdated=occasions.is_over_or_cancelled,
     read=signup_mail.read_move,
-    own_template_variables=_SEAT_VARIABLES,
+    own_template_variables=(*_SEAT_VARIABLES, "is_signed_up"),
+    reaches_summoned=True,
 )
 CANCELLED = OccasionKind(
     name="cancelled",
@@ -114,6 +115,7 @@ CANCELLED = OccasionKind(
     is_outdated=lambda occasion: occasion.is_over or not occasion.is_cancelled,
     read=signup_mail.read_cancellation,
     own_template_variables=(*_OCCASION_VARIABLES, "dates"),
+    reaches_summoned=True,
     reaches_former_members=True,
 )
 RELEASED = OccasionKind(
@@ -323,6 +325,30 @@ SUBSCRIPTION = PlainKind(
     read=plain_mail.read_subscription,
     is_security=True,
     flags_address=False,
+)
+# A page must not tell that an e-mail address is over its daily limit, so these two do.
+SIGNUP_LIMIT = PlainKind(
+    name="signup_limit",
+    priority=OTHER_VISITOR,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_notice,
+)
+CODE_LIMIT = RecordMailKind(
+    name="code_limit",
+    priority=OTHER_VISITOR,
+    requested_by="membership",
+    fetch=record_mail.fetch_form,
+    is_outdated=never,
+    read=record_mail.read_nothing,
+    retention=Retention.AS_FORMS,
+)
+SIGNUP_REFUSED = OccasionKind(
+    name="signup_refused",
+    priority=OTHER_VISITOR,
+    requested_by="campaign",
+    is_outdated=lambda occasion: not occasion.open,
+    read=occasions.read_occasion,
 )
 SIGNATURE_CODE = RecordMailKind(
     name="signature_code",

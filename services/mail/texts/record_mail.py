@@ -35,6 +35,11 @@ def fetch_from(record_type: RecordType) -> Fetch:
     return fetch
 
 
+def fetch_form(lookups: Lookups, message: Message, ids: Sequence[UUID]) -> dict[UUID, RecordMail]:
+    """Fetch the mail to the senders of forms that need a code: applications and signatures."""
+    return lookups.record_mails("application", ids) | lookups.record_mails("signature", ids)
+
+
 def fetch_address_code(
     lookups: Lookups, message: Message, member_ids: Sequence[UUID]
 ) -> dict[UUID, RecordMail]:

@@ -14,6 +14,7 @@ from uuid import UUID
 from infra.contracts.occasions import OccasionDetails
 from infra.validation.schema import not_none
 from services.mail.messages.models import Message
+from services.mail.messages.summoned import find_summoned
 from services.mail.texts.contents import Content, ContentReader, Contents
 from services.mail.texts.occasions import (
     Occasions,
@@ -29,16 +30,18 @@ class Signups:
     """One person's sign-ups for a message's `occasions`, and the link that withdraws them.
 
     The person has a seat at the occasions in `seats`, and is on the waiting list of `waits`.
+    `summonses` are meetings to which they were summoned, and which only some kinds of mail look up.
     """
 
     occasions: Occasions
     seats: list[OccasionDetails]
     waits: list[OccasionDetails]
     withdraw_link: str
+    summonses: Occasions = ()
 
     @property
     def dates(self) -> list[OccasionDetails]:
-        ids = {occasion.id for occasion in (*self.seats, *self.waits)}
+        ids = {occasion.id for occasion in (*self.seats, *self.waits, *self.summonses)}
         return [occasion for occasion in self.occasions if occasion.id in ids]
 
     def only_seats(self) -> "Signups":
@@ -90,8 +93,11 @@ def read_move(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
     return {
-        person_id: _describe_signups(reader, message, signups)
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        person_id: replace(
+            _describe_signups(reader, message, signups),
+            flags={"is_signed_up": bool(signups.seats or signups.waits)},
+        )
+        for person_id, signups in _find_concerned(reader, message, occasions, recipients).items()
         if signups.dates
     }
 
@@ -101,7 +107,7 @@ def read_cancellation(
 ) -> Contents:
     return {
         person_id: _describe_signups(reader, message, _as_cancelled(signups))
-        for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
+        for person_id, signups in _find_concerned(reader, message, occasions, recipients).items()
         if signups.dates
     }
 
@@ -132,6 +138,19 @@ def _as_cancelled(signups: Signups) -> Signups:
         for occasion in signups.seats
     ]
     return replace(signups, seats=seats)
+
+
+def _find_concerned(
+    reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
+) -> dict[UUID, Signups]:
+    """As `_find_signups`, with the meetings to which each person was summoned."""
+    signups = _find_signups(reader, message, occasions, recipients)
+    for meeting in filter(lambda occasion: occasion.is_formal, occasions):
+        people = reader.lookups.participants(not_none(message.source), meeting.id)
+        for person_id in find_summoned(reader.database, reader.lookups, meeting, people, signups):
+            own = signups[person_id]
+            signups[person_id] = replace(own, summonses=[*own.summonses, meeting])
+    return signups
 
 
 def _find_signups(
@@ -168,13 +187,14 @@ def _describe_signups(reader: ContentReader, message: Message, signups: Signups)
         values = with_date_list(phrases, values, first, signups.dates, signups.waits)
     else:
         # The link to an online meeting is only for participants with a seat.
-        first = signups.waits[0]
+        first = (signups.waits or signups.summonses)[0]
         values = occasion_values(reader, source, replace(first, link=None))
-        values["details"] += f"\n\n{phrases.is_waiting}"
+        if signups.waits:
+            values["details"] += f"\n\n{phrases.is_waiting}"
         values = with_date_list(phrases, values, first, signups.dates)
     entries = [
         calendar_entry(occasion, occasion_values(reader, source, occasion)["details"], phrases)
         for occasion in signups.seats
     ]
-    values["withdraw_link"] = signups.withdraw_link
+    values["withdraw_link"] = signups.withdraw_link if signups.seats or signups.waits else ""
     return Content(values, [entry for entry in entries if entry])

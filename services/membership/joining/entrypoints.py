@@ -36,7 +36,7 @@ class InterestEntrypoints(EntrypointsBase):
 
         An IP address may send 200 requests in 24 hours, but only three to a unit that has had 200
         (status 429). After five sign-ups in a day with one e-mail address, further requests are
-        stored but sign nobody up.
+        stored but sign nobody up, which only a mail to that address tells.
         """
         interest_form.register_interest(session, tree, body, vault, client_ip_address())
         is_confirmed = proofs.is_valid_proof(vault, body.proof, body.email)
@@ -63,10 +63,10 @@ class InterestEntrypoints(EntrypointsBase):
 
     @http("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(
-        self, session: Session, body: interest_schemas.WithdrawalRequest
+        self, session: Session, vault: Vault, body: interest_schemas.WithdrawalRequest
     ) -> interest_schemas.InterestResponse:
         """Withdraw a request to be contacted. `token` is the token sent in that request."""
-        submissions.withdraw_interest(session, body.token)
+        submissions.withdraw_interest(session, vault, body.token)
         return interest_schemas.InterestResponse()
 
     @http(
@@ -77,7 +77,7 @@ class InterestEntrypoints(EntrypointsBase):
         change_log_retention="short",
     )
     def discard_interest(
-        self, session: Session, body: interest_schemas.DiscardRequest
+        self, session: Session, vault: Vault, body: interest_schemas.DiscardRequest
     ) -> interest_schemas.DiscardResponse:
         """Discard as spam everything that these prospects sent through the public form.
 
@@ -89,7 +89,7 @@ class InterestEntrypoints(EntrypointsBase):
             for prospect_id in sorted(body.prospect_ids)
         ]
         for prospect in prospects:
-            if submissions.discard_submissions(session, prospect):
+            if submissions.discard_submissions(session, vault, prospect):
                 record_each_change(session, {prospect.id: prospect.unit})
         erased = submissions.count_erased(session, body.prospect_ids)
         return interest_schemas.DiscardResponse(erased=erased, kept=len(prospects) - erased)

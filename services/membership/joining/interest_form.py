@@ -5,7 +5,8 @@ random token with the form, and can later withdraw the form with that token.
 
 Anybody can type anybody's details into the form. No response or error may therefore depend on
 whether the person is known, or a stranger could find out who is interested in the party. For that
-reason, the limits on a mailbox are applied silently: the form is stored, but causes no mail.
+reason, a form that is over a mailbox's limit is stored and answered like any other, and only a mail
+tells that it signed nobody up.
 """
 
 from sqlalchemy.orm import Session
@@ -22,8 +23,10 @@ from infra.validation.schema import from_attributes, not_none
 from services.membership.events import MailRequested
 from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.joining.interest_senders import (
+    add_missing_phone,
     derive_prospect_id,
     find_or_register_prospect,
+    has_same_name,
 )
 from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.events import ProspectSignedUp
@@ -34,7 +37,12 @@ from services.membership.joining.prospects.submissions import (
     summarise_submissions,
     withdraw_interest,
 )
-from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
+from services.membership.member_details.attempts import (
+    count_attempt,
+    count_public_form,
+    is_first_refusal_today,
+    mailbox_of,
+)
 from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
@@ -67,7 +75,7 @@ def register_interest(
     count_public_form(session, vault, "interest", ip_address)
     _count_against_unit_limit(session, vault, request.unit, ip_address)
     if request.replaces:
-        withdraw_interest(session, request.replaces)
+        withdraw_interest(session, vault, request.replaces)
     prospect = find_or_register_prospect(
         session, tree, vault, request, person_index, notice_version
     )
@@ -82,6 +90,8 @@ def register_interest(
         conversation_id=request.conversation_id,
         activity_id=request.activity_id,
         series=request.series,
+        has_same_name=has_same_name(vault, prospect, request),
+        added_phone=add_missing_phone(session, vault, prospect, request),
     )
     if request.activity_id:
         _sign_up(session, vault, request, submission, earlier)
@@ -126,6 +136,9 @@ def _sign_up(
 ) -> None:
     """Publish the sign-up for the form's activity, unless the mailbox is over its daily limit."""
     if not _count_against_mailbox_limit(session, vault, SIGNUP_LIMIT, request.email):
+        if is_first_refusal_today(session, vault, "interest", not_none(request.email)):
+            notice = MailRequested(kind="signup_limit", to_ids=[submission.prospect_id])
+            outbox.append(session, notice)
         return
     # A second form for the same activity keeps the id of the first form's sign-up.
     earlier_ids = {

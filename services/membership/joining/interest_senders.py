@@ -1,8 +1,11 @@
 """Decides which prospect a public interest form belongs to, and registers a new one if needed.
 
+A form is matched only with the unit's prospects who came by the same form, and never with a member
+or with a prospect whom only an officer registered. Two forms are from one person if they have the
+same e-mail address and first name. Without an e-mail address, all details must be the same.
+
 Anybody can type anybody's details into the form, so a form never changes a prospect's name or
-contact details. If Eva Berg sends the same details twice, she is one prospect with two forms. If
-her second form has another phone number, it creates a second prospect.
+contact details. It can add a missing phone number, which goes if that form is withdrawn.
 
 A prospect is *undecided* until they have joined or declined (OPEN_STATUSES).
 """
@@ -18,9 +21,19 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.joining.personal_links import find_recruiter
-from services.membership.joining.prospects.models import OPEN_STATUSES, InterestSubmission, Prospect
+from services.membership.joining.prospects.models import (
+    OPEN_STATUSES,
+    InterestSubmission,
+    Prospect,
+    ProspectData,
+)
 from services.membership.joining.prospects.schemas import ProspectRequest
-from services.membership.joining.prospects.use_cases import register_prospect
+from services.membership.joining.prospects.use_cases import (
+    decrypt_personal,
+    register_prospect,
+    set_personal,
+)
+from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.vault import Vault
 
 MAX_PROSPECTS_PER_CONTACT = 5
@@ -41,6 +54,7 @@ def find_or_register_prospect(
     """Return the form's prospect. `person_index` is a hash of its unit, name, phone and e-mail."""
     return (
         _lock_earlier_sender(session, person_index)
+        or _lock_by_email_and_first_name(session, vault, request)
         or _lock_substitute_if_over_limit(session, vault, request)
         or _register_new_prospect(session, tree, vault, request, notice_version)
     )
@@ -53,14 +67,49 @@ def _lock_earlier_sender(session: Session, person_index: bytes) -> Prospect | No
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
 
+def _lock_by_email_and_first_name(
+    session: Session, vault: Vault, request: InterestRequest
+) -> Prospect | None:
+    if request.email is None:
+        return None
+    for prospect in _lock_prospects_sharing(session, vault, request, "email"):
+        if _has_email_and_first_name(decrypt_personal(vault, prospect), request):
+            return prospect
+    return None
+
+
+def _has_email_and_first_name(personal: ProspectData, request: InterestRequest) -> bool:
+    # The blind index would make two mailboxes equal if one has "ß" where the other has "ss".
+    has_email = (personal.get("email") or "").lower() == (request.email or "").lower()
+    first_name = fold_name(personal.get("name") or "").split()[:1]
+    return has_email and first_name == fold_name(request.name).split()[:1]
+
+
+def has_same_name(vault: Vault, prospect: Prospect, request: InterestRequest) -> bool:
+    return fold_name(decrypt_personal(vault, prospect).get("name") or "") == fold_name(request.name)
+
+
+def add_missing_phone(
+    session: Session, vault: Vault, prospect: Prospect, request: InterestRequest
+) -> bool:
+    """Give the form's phone number to its sender's prospect if that has none. True if it did."""
+    personal = decrypt_personal(vault, prospect)
+    if personal.get("phone") or not _has_email_and_first_name(personal, request):
+        return False
+    phone = _usable_phone(session, vault, request)
+    if phone:
+        set_personal(vault, prospect, personal | {"phone": phone})
+    return phone is not None
+
+
 def _lock_substitute_if_over_limit(
     session: Session, vault: Vault, request: InterestRequest
 ) -> Prospect | None:
     """Lock and return an existing prospect to add the form to, or None to allow a new prospect.
 
-    For example, five prospects with different names have eva@example.org, and a form comes with a
-    sixth name. Refusing it would reveal that the e-mail address is registered, so the form is added
-    to one of the five, and the sixth name is dropped.
+    For example, five prospects with different first names have eva@example.org, and a form comes
+    with a sixth. Refusing it would reveal that the e-mail address is registered, so the form is
+    added to one of the five, and the sixth name is dropped.
     """
     field: Literal["phone", "email"] = "phone" if request.email is None else "email"
     sharing = _lock_prospects_sharing(session, vault, request, field)

@@ -56,6 +56,11 @@ def count_public_form(session: Session, vault: Vault, form: PublicForm, client: 
         raise TooManyRequests("Too many forms have come from this network. Try again tomorrow.")
 
 
+def is_first_refusal_today(session: Session, vault: Vault, form: PublicForm, email: str) -> bool:
+    """Count a form that is over its mailbox's limit. Only the day's first causes a notice."""
+    return count_attempt(session, vault, f"refused_{form}", mailbox_of(email), 1)
+
+
 def delete_expired_attempts(session: Session) -> None:
     session.execute(delete(FormAttempt).where(FormAttempt.expires_at <= clock.now()))
 

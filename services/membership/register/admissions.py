@@ -60,7 +60,7 @@ def apply_to_join(
     """Store a joining form, and confirm it at once if it has a valid proof. It is idempotent.
 
     `client` is the sender's IP address. A mailbox gets only a few mails a day. Over that limit,
-    `submit_form` mails nothing and leaves even a valid proof unused, so that nobody joins without
+    `submit_form` mails no code and leaves even a valid proof unused, so that nobody joins without
     being told.
     """
     has_proof = is_valid_proof(vault, request.proof, request.email)
@@ -69,8 +69,7 @@ def apply_to_join(
     application = submit_form(session, tree, vault, request, client, has_proof=has_proof)
     if has_proof and application.used_proof:
         confirm_form(session, tree, vault, application.id, request.token)
-    is_over_limit = application.mailbox_index is None  # Stored only if a mail is sent.
-    return JoiningResponse(is_over_limit=is_over_limit, is_confirmed=application.used_proof)
+    return JoiningResponse(is_confirmed=application.used_proof)
 
 
 def confirm_form(

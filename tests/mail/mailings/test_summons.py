@@ -1,10 +1,12 @@
 """The summons to a meeting that takes decisions, from which members cannot opt out."""
 
+from dataclasses import replace
 from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
 
+from infra.contracts.occasions import Participants
 from infra.contracts.recipients import AudienceCounts, AudienceRequest, MailList, Recipient
 from infra.localisation import clock
 from infra.security.caller import Caller
@@ -14,6 +16,7 @@ from services.mail.mailings.letters import read_paper_copy
 from services.mail.mailings.missed import resend
 from services.mail.mailings.schemas import InvitationRequest
 from services.mail.messages.models import Message
+from services.mail.messages.summoned import find_summoned
 from services.mail.preferences.preferences import save_preferences
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.harness import TREE, MailHarness, activity
@@ -89,3 +92,41 @@ def test_audience_is_counted_by_the_opt_outs_that_apply(mail_harness: MailHarnes
         for sent_as in ("mailing", "invitation", "summons")
     ]
     assert [count["recipients"] for count in counts] == [1, 0, 1]
+
+
+@pytest.mark.parametrize("kind", ["moved", "cancelled"])
+@pytest.mark.parametrize("is_later_date", [False, True])
+@pytest.mark.parametrize("is_formal", [False, True])
+def test_summoned_member_hears_of_a_change_without_having_signed_up(
+    mail_harness: MailHarness, smtp: SmtpServer, kind: str, is_later_date: bool, is_formal: bool
+) -> None:
+    lookups = mail_harness.lookups
+    summoned = mail_harness.person()
+    invite(mail_harness, is_formal=is_formal)
+    newcomer = mail_harness.person()
+    first = lookups.details
+    earlier_ids = [first.id] if is_later_date else []
+    lookups.participants = lambda *_: Participants(seated=[], waiting=[], earlier_ids=earlier_ids)
+    changed_id = uuid4() if is_later_date else first.id
+    lookups.details = replace(first, id=changed_id, is_cancelled=kind == "cancelled")
+
+    mail_harness.write(kind)
+    mail_harness.send()
+
+    texts = [
+        mail.email.get_body(("plain",)).get_content() for mail in smtp.received(summoned.email)
+    ]
+    assert len(texts) == 1 + is_formal
+    assert not any("anmälan står kvar" in text or first.link in text for text in texts)
+    assert smtp.received(newcomer.email) == []
+
+
+def test_former_board_member_hears_no_more_of_its_meeting(mail_harness: MailHarness) -> None:
+    lookups = mail_harness.lookups
+    staying, leaving = mail_harness.person(), mail_harness.person()
+    invite(mail_harness, "board", is_formal=True)
+    lookups.gone.add(leaving.person_id)
+
+    meeting = replace(lookups.details, board_only=True)
+    nobody = Participants(seated=[], waiting=[])
+    assert find_summoned(mail_harness.database, lookups, meeting, nobody) == {staying.person_id}

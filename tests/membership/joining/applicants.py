@@ -46,8 +46,8 @@ class Form:
         }
         self.request = JoiningRequest(**values | ASA | changes)
         self.response = admissions.apply_to_join(session, self.tree, vault, self.request, client)
-        self.is_mailed = not self.response.is_over_limit
         self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
+        self.is_mailed = self.row.is_mailed
         self.code = self.row.code(vault.index)
 
     def confirm(

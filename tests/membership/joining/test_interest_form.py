@@ -78,11 +78,11 @@ class Form:
 
     def withdraw(self, request: InterestRequest) -> None:
         with self.database.transaction() as session:
-            withdraw_interest(session, request.token)
+            withdraw_interest(session, self.vault, request.token)
 
     def discard(self, prospect_id: UUID) -> None:
         with self.database.transaction() as session:
-            discard_submissions(session, session.get_one(Prospect, prospect_id))
+            discard_submissions(session, self.vault, session.get_one(Prospect, prospect_id))
 
     def wishes(self) -> dict[UUID, list[str]]:
         """Return the wishes that each open prospect chose on the form, keyed by prospect id."""
@@ -255,7 +255,7 @@ def test_signup_is_kept_until_last_request_is_withdrawn(form: Form) -> None:
 def test_genuine_request_is_kept_when_phone_number_is_spammed(
     form: Form, contact: dict[str, Any]
 ) -> None:
-    flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
+    flood = [form.send(name=f"Namn{n}", wish="know_more", **contact) for n in range(12)]
     form.send(**contact)
     assert form.counted() == MAX_PROSPECTS_PER_CONTACT
 
@@ -281,7 +281,7 @@ def test_confirmations_do_not_reveal_that_number_is_known(form: Form, addresses:
     emails = [f"{letter}@example.org" for letter in addresses]
     activity_id = uuid4()
     for number, email in enumerate(emails):
-        form.send(name=f"Namn {number}", email=email, activity_id=activity_id)
+        form.send(name=f"Namn{number}", email=email, activity_id=activity_id)
 
     assert signed_up_addresses(form) == (emails if addresses == "abcdef" else emails[:5])
     with form.database.read_only() as session:
@@ -324,6 +324,65 @@ def test_withdrawing_gives_a_mailbox_no_more_signups(form: Form) -> None:
     assert [name for name, _ in published_events(form.database)].count("prospect_signed_up") == 5
 
 
+def test_only_one_mail_tells_that_a_mailbox_is_over_its_limit(form: Form) -> None:
+    for _ in range(MAX_DAILY_USES_PER_MAILBOX + 2):
+        form.send(email=ADDRESS, activity_id=uuid4())
+
+    events = published_events(form.database)
+    assert [data["kind"] for name, data in events if name == "mail_requested"] == ["signup_limit"]
+
+
+def phones(form: Form) -> list[str | None]:
+    ids = form.wishes()
+    with form.database.read_only() as session:
+        prospects = [session.get_one(Prospect, prospect_id) for prospect_id in ids]
+    return [form.vault.decrypt(prospect.personal or b"")["phone"] for prospect in prospects]
+
+
+@pytest.mark.parametrize(
+    ("second", "guests", "is_name_hidden"),
+    [
+        ({}, 1, False),
+        ({"name": "kim", "email": ADDRESS.upper()}, 1, True),
+        ({"name": "Eva Öst"}, 2, False),
+        ({"email": f"other.{ADDRESS}"}, 2, False),
+    ],
+)
+def test_guests_are_matched_by_email_and_first_name(
+    form: Form, second: dict[str, str], guests: int, is_name_hidden: bool
+) -> None:
+    activity_id = uuid4()
+    form.send(email=ADDRESS, phone=None, activity_id=activity_id)
+    form.send(**{"email": ADDRESS, "activity_id": activity_id} | second)
+
+    ids = form.wishes()
+    assert len(ids) == len(signed_up_addresses(form)) == guests
+    assert PHONE in phones(form)
+    with form.database.read_only() as session:
+        assert bool(reused_prospects(session, ids)) == is_name_hidden
+
+
+def test_form_adds_a_phone_until_it_is_withdrawn_and_never_replaces_one(form: Form) -> None:
+    form.send(email=ADDRESS, phone=None)
+    first, second = (form.send(email=ADDRESS) for _ in range(2))
+    form.withdraw(form.send(email=ADDRESS, phone="+46701740606"))
+    form.withdraw(first)
+    assert phones(form) == [PHONE]
+
+    form.withdraw(second)
+    assert phones(form) == [None]
+
+
+def test_withdrawal_leaves_a_phone_that_an_officer_has_given_since(form: Form) -> None:
+    form.send(email=ADDRESS, phone=None)
+    with_phone = form.send(email=ADDRESS)
+    create_prospect(form.database, form.vault, name="Kim Öst", email=ADDRESS, phone=PHONE)
+
+    form.withdraw(with_phone)
+
+    assert phones(form) == [PHONE]
+
+
 def test_reusing_token_for_different_request_conflicts(form: Form) -> None:
     with pytest.raises(Conflict):
         form.send_again(replace(form.send(wish="come"), wish="join"))
@@ -360,7 +419,7 @@ def test_request_survives_concurrent_withdrawal_by_stranger(
 
     run_overlapping(
         postgresql,
-        lambda session: withdraw_interest(session, stranger.token),
+        lambda session: withdraw_interest(session, vault, stranger.token),
         lambda session: register_interest(session, load_tree(session), own, vault),
     )
 

@@ -134,7 +134,7 @@ def test_proof_is_ignored_when_no_mail_can_be_sent(
     for _ in range(limits.MAX_DAILY_MAILS_PER_CLIENT):
         Form(session, vault)
     response = Form(session, vault, proof=proof).response
-    assert response.is_over_limit is True
+    assert requested_mails(session, "code_limit") == 2
     assert response.is_confirmed is False
     assert members(session) == []
 
@@ -150,7 +150,7 @@ def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
     form = Form(session, vault, proof=proof)
     again = admissions.apply_to_join(session, form.tree, vault, form.request, "")
 
-    assert vars(form.response) == vars(again) == {"is_confirmed": True, "is_over_limit": False}
+    assert vars(form.response) == vars(again) == {"is_confirmed": True}
     assert form.confirm() is None
     with pytest.raises(Invalid):
         codes.redeem_sign_in_token(session, form.request.token)

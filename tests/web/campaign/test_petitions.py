@@ -35,7 +35,7 @@ def test_petition_is_signed_listed_answered_and_counted(
         sign_petition(phone, embedded, "Siv Sen", email, may_contact=True)
         phone.reload()
         sign_petition(phone, embedded, "Musse Pigg", f"{uuid4().hex}@example.se")
-        expect(phone.get_by_text("Du är nummer 2.")).to_be_visible()
+        expect(phone.get_by_text("Med dig har 2 skrivit under.")).to_be_visible()
 
         page.get_by_role("button", name="Ange antal på papper").click()
         page.get_by_label("Antal namn på papper").fill("411")

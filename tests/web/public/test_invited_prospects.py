@@ -27,7 +27,7 @@ def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = Fal
     page.get_by_label("Mejla mig också").set_checked(wants_mail)
     check_accessibility(page)
     press(page, "Jag kommer")
-    expect(page.locator("h1")).to_contain_text("Vi ses")
+    expect(page.locator("h1")).to_contain_text("Vi har fått ditt formulär")
 
 
 def test_friend_comes_joins_later_and_is_credited(

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.conftest import System
 from tests.support.process import eventually
-from tests.web.conftest import check_accessibility
+from tests.web.conftest import check_accessibility, sign_in
 from tests.web.own_installation import embedded
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import prospects, send
@@ -83,8 +83,8 @@ def test_activity_of_another_branch_names_its_town(page: Page, embedded: System)
     expect(page.locator("[data-receipts]")).to_contain_text("Biblioteket, Luleå")
     page.goto(f"/mot-oss/{BODEN}")
     page.get_by_text(re.compile(r"Visa alla \d+ möten")).click()
-    expect(rows.filter(has_text="Fika 5").get_by_text("Anmäld")).to_be_visible()
-    expect(rows.first.get_by_text("Anmäld")).to_be_hidden()
+    expect(rows.filter(has_text="Fika 5").get_by_text("Anmälan skickad")).to_be_visible()
+    expect(rows.first.get_by_text("Anmälan skickad")).to_be_hidden()
 
 
 def lose_response(route: Route) -> None:
@@ -203,3 +203,52 @@ def test_visitor_signs_up_for_a_series(page: Page, embedded: System) -> None:
     embedded.settle()
     dates = embedded.call("GET", "campaign", f"/activities?series_id={first}").json()["items"]
     assert [activity["signed_up_prospects"] for activity in dates] == [1, 1, 1]
+
+
+def guest_count(system: System, activity_id: str) -> int:
+    system.settle()
+    summary = system.call("GET", "campaign", f"/activities/{activity_id}/summary").json()
+    return int(summary["signed_up_prospects"])
+
+
+def test_guest_is_told_that_the_activity_was_cancelled(page: Page, embedded: System) -> None:
+    activity_id = plan_activity(embedded, "2505", "Quiz")
+    page.goto(f"/mot-oss/2505/{activity_id}")
+    embedded.call("POST", "campaign", f"/activities/{activity_id}/cancel", {"reason": "weather"})
+    send(page)
+    expect(page.locator("h1")).to_have_text("Mötet är inställt.")
+    check_accessibility(page)
+    assert prospects(embedded, "2505") == []
+
+
+def test_guest_sees_a_move_before_the_form_is_sent(page: Page, embedded: System) -> None:
+    activity_id = plan_activity(embedded, "2506", "Quiz")
+    page.goto(f"/mot-oss/2506/{activity_id}")
+    embedded.call("PATCH", "campaign", f"/activities/{activity_id}", {"place": "Skolan"})
+    page.get_by_role("textbox", name="E-post").fill(f"{uuid4().hex}@example.se")
+    send(page)
+    expect(page.get_by_role("alert")).to_contain_text(re.compile("flyttats.*Skolan"))
+    check_accessibility(page)
+    assert guest_count(embedded, activity_id) == 0
+
+    page.get_by_role("button", name="Jag kommer").click()
+    expect(page.locator("h1")).to_have_text("Tack! Vi har fått ditt formulär.")
+    expect(page.locator("[data-receipts]")).to_contain_text("Skolan")
+    assert guest_count(embedded, activity_id) == 1
+
+
+@pytest.mark.parametrize(("name", "members"), [("Bo Ström", 1), ("Eva Ström", 0)])
+def test_signed_in_member_gets_their_own_signup_but_not_a_relatives(
+    page: Page, embedded: System, name: str, members: int
+) -> None:
+    activity_id = plan_activity(embedded, "2518", "Quiz")
+    sign_in(page, embedded, "member", name=name)
+    embedded.settle()
+    page.goto(f"/mot-oss/2518/{activity_id}")
+    send(page)
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    check_accessibility(page)
+
+    assert guest_count(embedded, activity_id) == 1 - members
+    summary = embedded.call("GET", "campaign", f"/activities/{activity_id}/summary").json()
+    assert summary["signed_up_members"] == members

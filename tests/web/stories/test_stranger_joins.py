@@ -66,7 +66,7 @@ def test_stranger_signs_comes_and_joins_with_one_confirmation(
         phone.get_by_label("Födelsedatum").fill("2004-03-17")
         phone.get_by_label("Jag vill bli medlem").check()
         phone.get_by_role("button", name="Bli medlem").click()
-        expect(phone.get_by_text("Vi har mejlat dig om vad som händer nu.")).to_be_visible()
+        expect(phone.get_by_text("Vi mejlar dig om vad som händer nu.")).to_be_visible()
         assert phone.context.cookies() == []
 
         wait_for_mail(system, ADDRESS, "Prata buss")
@@ -94,7 +94,7 @@ def test_link_works_in_another_browser_and_confirms_only_that_one(
         expect(phone.locator("h1")).to_have_text(DEMAND)
         check_accessibility(phone)
         phone.get_by_role("button", name="Bekräfta underskriften").click()
-        expect(phone.get_by_text("Du är nummer 1.")).to_be_visible()
+        expect(phone.get_by_text("Med dig har 1 skrivit under.")).to_be_visible()
         assert "#" not in phone.url
 
         phone.get_by_role("button", name="Inte du?").click()

@@ -66,7 +66,12 @@ export const renderKindField = (fields, initialKind, unitCode) =>
  */
 export function renderActivityFields(fields, initial, times, { kindField, repeatFields } = {}) {
   const titleOptions = { value: initial.title };
-  const capacityOptions = { type: "number", isOptional: true, value: initial.capacity };
+  const capacityOptions = {
+    type: "number",
+    isOptional: true,
+    value: initial.capacity,
+    hint: fields.values.text("capacity") && fields.values.isChecked("open") && t("activities.guests_take_no_seat"),
+  };
   return html`
     ${fields.input("title", t("activities.what"), titleOptions)}${kindField}
     ${renderTimeFields(fields, times)} ${repeatFields} ${renderPlaceFields(fields, initial)}

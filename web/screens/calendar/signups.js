@@ -42,13 +42,18 @@ async function add(activity) {
 
 /** @typedef {{name: string, isMember: boolean, signup: Campaign["SignupResponse"]}} Entry */
 
-/** @param {Entry} entry */
-function cancel({ name, signup }) {
+/**
+ * @param {Activity} activity
+ * @param {Entry} entry
+ */
+function cancel({ capacity, mode, starts_at }, { name, signup }) {
+  const needsSeat = !signup.public && !(mode === "hybrid" && signup.remote);
+  const hasSeat = capacity && needsSeat && signup.status === "signed_up" && Date.parse(starts_at) > Date.now();
   const confirmLabel = t("activities.cancel_signup");
   return confirmAndMutate(
     {
       title: `${confirmLabel}?`,
-      message: t("activities.cancel_signup_about", { name }),
+      message: t(hasSeat ? "activities.cancel_seat_about" : "activities.cancel_signup_about", { name }),
       confirmLabel,
       cancelLabel: t("action.keep"),
     },
@@ -73,12 +78,16 @@ function renderLists(activity, entries, canChange) {
     return {
       title: entry.name,
       description: notes.filter(Boolean).join(" · "),
-      trailing: canChange && button(t("activities.cancel_signup"), () => cancel(entry), options),
+      trailing: canChange && button(t("activities.cancel_signup"), () => cancel(activity, entry), options),
     };
   };
+  const guests = entries.filter(({ signup }) => signup.public);
   const waiting = entries.filter(({ signup }) => signup.status === "waiting");
+  const others = entries.filter((entry) => !guests.includes(entry) && !waiting.includes(entry));
   const queue = html`<h3>${t("activities.waiting", { count: waiting.length })}</h3>${itemList(waiting.map(row))}`;
-  return html`${itemList(entries.filter((entry) => !waiting.includes(entry)).map(row))}${waiting.length ? queue : nothing}`;
+  const guestList = html`<h3>${t("activities.public_guests", { count: guests.length })}</h3>
+    <p class="soft">${t("activities.guests_take_no_seat")}</p>${itemList(guests.map(row))}`;
+  return html`${itemList(others.map(row))}${waiting.length ? queue : nothing}${guests.length ? guestList : nothing}`;
 }
 
 /**
@@ -87,11 +96,13 @@ function renderLists(activity, entries, canChange) {
  * @param {boolean} canChange
  */
 export function renderSignupsCard(activity, people, canChange) {
-  const count = activity.signed_up_members + activity.signed_up_prospects;
+  const guestCount = people.value?.filter(({ signup }) => signup?.public).length ?? 0;
+  const count = activity.signed_up_members + activity.signed_up_prospects - guestCount;
+  const title = t(guestCount ? "activities.signups_and_guests" : "activities.signups", { count, guests: guestCount });
   const actions = canChange && button(t("activities.sign_up"), () => add(activity), { icon: "plus" });
   const content = renderResource(people, (all) => {
     const entries = all.flatMap(({ signup, ...person }) => (signup ? { ...person, signup } : []));
     return renderLists(activity, entries, canChange);
   });
-  return card({ title: t("activities.signups", { count }), actions }, content);
+  return card({ title, actions }, content);
 }

@@ -61,7 +61,10 @@ export function readSheet(values) {
 /** @param {Sheet} sheet */
 export function renderSignupList(sheet) {
   const [_leader, ...entries] = people(sheet);
-  return entries.length
-    ? itemList(entries.map(({ name, about }) => ({ title: name, description: about })))
-    : emptyState(t("leading.no_signups"));
+  if (!entries.length) return emptyState(t("leading.no_signups"));
+  /** @param {typeof entries} some */
+  const list = (some) => itemList(some.map(({ name, about }) => ({ title: name, description: about })));
+  const guests = entries.filter((entry) => !entry.is_member);
+  const guestList = html`<h3>${t("leading.guest_list", { count: guests.length })}</h3>${list(guests)}`;
+  return html`${list(entries.filter((entry) => entry.is_member))}${guests.length ? guestList : nothing}`;
 }

@@ -44,7 +44,9 @@ class MailLookupEntrypoints(Service):
             self.authorise_unit(session, ROOT)
             activity = get_row(session, Activity, body.id)
             paths = guest_links.create_guest_paths(session, self.data_cipher(), activity)
-            return replace(queries.participants_of(session, activity), guest_paths=paths)
+            earlier_ids = queries.earlier_ids(session, activity)
+            participants = queries.participants_of(session, activity)
+            return replace(participants, guest_paths=paths, earlier_ids=earlier_ids)
 
     @internal_rpc(LIST_OCCASIONS["campaign"], "campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:

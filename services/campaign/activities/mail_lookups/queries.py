@@ -71,6 +71,16 @@ def later_dates(session: Session, activity: Activity) -> Sequence[Activity]:
     return session.scalars(query.order_by(Activity.starts_at)).all()
 
 
+def earlier_ids(session: Session, activity: Activity) -> list[UUID]:
+    """Return the dates that were planned before this one in its series, wherever it is now."""
+    if activity.series_id is None:
+        return []
+    query = select(Activity.id).where(
+        Activity.series_id == activity.series_id, Activity.series_number < activity.series_number
+    )
+    return list(session.scalars(query.order_by(Activity.series_number)))
+
+
 def participants_of(session: Session, activity: Activity) -> Participants:
     """Return whom to tell about the activity. If it is cancelled, those who were signed up then."""
     is_cancelled = activity.status == "cancelled"

@@ -24,6 +24,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid
 from infra.core.ids import new_id
+from infra.events import outbox
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates, lock_series
@@ -34,6 +35,7 @@ from services.campaign.activities.signups.seats import (
     select_active_signups,
 )
 from services.campaign.activities.signups.use_cases import check_signup, next_signup_number
+from services.campaign.events import MailRequested
 from services.campaign.member_merges import lock_and_check_erased
 
 event_signup_id = func.coalesce(Signup.first_signup_id, Signup.id)
@@ -59,8 +61,9 @@ def sign_up_prospect(
 ) -> None:
     """Sign up a prospect from the public page. With `series`, also for the activity's later dates.
 
-    Invalid sign-ups are silently ignored, because anyone can submit any ids on that page. A
-    repeated `signup_id` does nothing, unless the guest has cancelled a date through their link.
+    A guest who is too late for a public activity is told by mail. Other invalid sign-ups are
+    silently ignored, because anyone can submit any ids on that page. A repeated
+    `signup_id` does nothing, unless the guest has cancelled a date through their link.
     """
     if lock_and_check_erased(session, prospect_id):
         return
@@ -79,6 +82,10 @@ def sign_up_prospect(
     has_date_to_restore = any(signup.cancelled_by_guest for signup in stored_by_activity.values())
     if is_repeated and not has_date_to_restore:
         return  # The form was merely sent twice, or the sign-up was withdrawn for good.
+
+    if first.public_stage != "upcoming" and first.is_public and not is_repeated:
+        refusal = MailRequested(kind="signup_refused", to_ids=[prospect_id], about_id=first.id)
+        outbox.append(session, refusal)
 
     with grouped_announcements(session):  # The guest gets one mail about all the dates.
         for activity in dates:

@@ -33,6 +33,8 @@ class SignupResponse:
     member_id: UUID | None
     prospect_id: UUID | None
     remote: bool
+    public: bool
+    """Whether a guest made it on the public page. Such a sign-up takes no seat."""
     status: Annotated[str, ChoiceField(*SIGNUP_STATUSES)]
 
 

@@ -72,8 +72,9 @@ class ApplicationEntrypoints(EntrypointsBase):
         """Apply to join the party. The applicant is mailed a 12-digit code, valid for 30 minutes.
 
         An existing member gets the same response, but a mail without a code. One e-mail address
-        gets at most six mails a day, of which one client can trigger three. A client may send 200
-        forms a day, of which 100 may be unconfirmed, or 3 if the unit already has 500 (status 429).
+        gets at most six mails a day, of which one client can trigger three, and then one notice of
+        the limit. A client may send 200 forms a day, of which 100 may be unconfirmed, or 3 if the
+        unit already has 500 (status 429).
 
         A valid `proof` replaces the code. The mail then tells the result, and nobody is signed in.
         """

@@ -27,7 +27,7 @@ from services.membership.joining.applications.models import (
     details_of,
 )
 from services.membership.joining.applications.schemas import JoiningRequest
-from services.membership.member_details.attempts import count_public_form
+from services.membership.member_details.attempts import count_public_form, is_first_refusal_today
 from services.membership.member_details.birth_dates import check_minimum_age
 from services.membership.member_details.member import HOME_KINDS
 from services.membership.member_details.name_index import blind_index_of_first_name
@@ -47,8 +47,8 @@ def submit_form(
     """Store and return an unconfirmed membership application, and have a mail sent about it.
 
     Every use of a proof must be mailed to the owner of the e-mail address, so that nobody joins
-    without being told. If the mailbox has reached its daily limit, nothing is mailed, and a valid
-    proof (`has_proof`) is therefore ignored.
+    without being told. If the mailbox has reached its daily limit, it only gets one notice of
+    that, and a valid proof (`has_proof`) is therefore ignored.
 
     The call is idempotent. It never reads the register, so it cannot reveal who is a member.
     """
@@ -80,6 +80,8 @@ def submit_form(
     session.add(application)
     if application.is_mailed:
         outbox.append(session, MailRequested(kind="joining", to_ids=[application.id]))
+    elif is_first_refusal_today(session, vault, "joining", request.email):
+        outbox.append(session, MailRequested(kind="code_limit", to_ids=[application.id]))
     return application
 
 

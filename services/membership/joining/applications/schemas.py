@@ -75,12 +75,8 @@ class JoiningRequest:
 class JoiningResponse(FormResponse):
     """The result of sending a joining form, which is the same for members and strangers.
 
-    If `is_confirmed`, no code is needed, and a mail tells the result. If `is_over_limit`, too many
-    codes were requested for this address: nothing was mailed, `proof` was ignored, and the form
-    needs a code that was mailed earlier.
+    If `is_confirmed`, no code is needed, and a mail tells the result.
     """
-
-    is_over_limit: bool
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -12,7 +12,11 @@ from infra.events import outbox
 from services.membership.events import MailRequested
 from services.membership.joining.prospects.models import InterestSubmission, Prospect, ProspectData
 from services.membership.joining.prospects.schemas import ProspectPatch
-from services.membership.joining.prospects.use_cases import decrypt_personal, set_personal
+from services.membership.joining.prospects.use_cases import (
+    decrypt_personal,
+    release_phone_from_forms,
+    set_personal,
+)
 from services.membership.member_details.name_index import replace_prospect_name
 from services.membership.member_details.revisions import guard_revision_of
 from services.membership.member_details.schemas import changed_fields
@@ -50,6 +54,8 @@ def _apply_changes(
         return
     former_email_index = prospect.email_index
     set_personal(vault, prospect, personal)
+    if personal.get("phone") != stored.get("phone"):
+        release_phone_from_forms(session, prospect)
     if prospect.email_index != former_email_index:
         _ask_to_confirm_again(session, prospect)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")

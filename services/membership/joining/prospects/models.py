@@ -196,3 +196,7 @@ class InterestSubmission(Base):
     confirmed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     notice_version: Mapped[int | None]
     confirmed_notice_version: Mapped[int | None]
+    # The form had the prospect's whole name, and not only their first name or contact details.
+    has_same_name: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The prospect had no phone number before this form.
+    added_phone: Mapped[bool] = mapped_column(default=False, server_default=false())

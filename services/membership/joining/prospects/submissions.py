@@ -33,6 +33,8 @@ from services.membership.joining.prospects.models import (
 )
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import Wish
+from services.membership.joining.prospects.use_cases import decrypt_personal, set_personal
+from services.membership.member_details.vault import Vault
 
 
 def submissions_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestSubmission]:
@@ -69,7 +71,7 @@ def _first_id(ids: Iterable[UUID | None]) -> UUID | None:
     return next(filter(None, ids), None)
 
 
-def withdraw_interest(session: Session, token: str) -> None:
+def withdraw_interest(session: Session, vault: Vault, token: str) -> None:
     """Delete the submission that was sent with this token, if it still exists.
 
     The submission is already gone if the person has joined the party.
@@ -82,16 +84,16 @@ def withdraw_interest(session: Session, token: str) -> None:
     submissions = submissions_of(session, [prospect.id])
     if submission in submissions:
         remaining = [other for other in submissions if other is not submission]
-        _delete_submissions(session, prospect, deleted=[submission], remaining=remaining)
+        _delete_submissions(session, vault, prospect, deleted=[submission], remaining=remaining)
 
 
-def discard_submissions(session: Session, prospect: Prospect) -> bool:
+def discard_submissions(session: Session, vault: Vault, prospect: Prospect) -> bool:
     """Delete all of a locked prospect's submissions, as spam. Returns False for a repeated call."""
     if prospect.status == WITHDRAWN:
         return False
     submissions = submissions_of(session, [prospect.id])
     if submissions:
-        _delete_submissions(session, prospect, deleted=submissions, remaining=[])
+        _delete_submissions(session, vault, prospect, deleted=submissions, remaining=[])
         return True
     # Only a prospect who once had submissions is `confirmed`, so this call is then a repeat.
     is_already_discarded = prospect.confirmed and prospect.status in OPEN_STATUSES
@@ -111,6 +113,7 @@ def count_erased(session: Session, prospect_ids: Collection[UUID]) -> int:
 
 def _delete_submissions(
     session: Session,
+    vault: Vault,
     prospect: Prospect,
     *,
     deleted: list[InterestSubmission],
@@ -133,25 +136,39 @@ def _delete_submissions(
         if submission.activity_id and submission.signup_id:
             outbox.append(session, from_attributes(ProspectSignupWithdrawn, submission))
     for submission in deleted:
+        if submission.added_phone:
+            _take_back_phone(vault, prospect, submission, remaining)
         session.delete(submission)
     summarise_submissions(prospect, remaining)
 
 
-def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
-    """Return the ids of the prospects that hold submissions from several people.
+def _take_back_phone(
+    vault: Vault,
+    prospect: Prospect,
+    deleted: InterestSubmission,
+    remaining: list[InterestSubmission],
+) -> None:
+    """Remove the phone number that a form added, unless another form has the same details."""
+    for other in remaining:
+        if other.person_index == deleted.person_index:
+            other.added_phone = True
+            return
+    set_personal(vault, prospect, decrypt_personal(vault, prospect) | {"phone": None})
 
-    That happens when a form is added to an existing prospect, because too many prospects already
-    have the form's e-mail address or phone number.
+
+def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
+    """Return the ids of the prospects that may hold submissions from several people.
+
+    That happens when a form with another name is added to an existing prospect, because it has the
+    same first name, or because too many prospects have the form's e-mail address or phone number.
     """
     query = select(InterestSubmission.prospect_id).where(
         InterestSubmission.prospect_id.in_(prospect_ids)
     )
     several_people_condition = func.count(InterestSubmission.person_index.distinct()) > 1
-    return set(
-        session.scalars(
-            query.group_by(InterestSubmission.prospect_id).having(several_people_condition)
-        )
-    )
+    other_name_condition = func.count().filter(~InterestSubmission.has_same_name) > 0
+    query = query.group_by(InterestSubmission.prospect_id)
+    return set(session.scalars(query.having(several_people_condition, other_name_condition)))
 
 
 def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:

@@ -9,7 +9,7 @@ does that, because anybody can type another person's e-mail address or phone num
 from datetime import UTC, date
 from typing import cast
 
-from sqlalchemy import or_, select
+from sqlalchemy import or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, Created, advisory_lock
@@ -24,6 +24,7 @@ from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     UNENCRYPTED_FIELDS,
     BirthYearData,
+    InterestSubmission,
     Prospect,
     ProspectData,
 )
@@ -91,6 +92,8 @@ def _renew_same_person(
         return None
     _check_registration(session, tree, request)
     _merge_registration(vault, same_person, requested)
+    if request.phone is not None:
+        release_phone_from_forms(session, same_person)
     if request.name is not None:
         replace_prospect_name(session, vault, same_person.id, request.name)
     return same_person
@@ -137,6 +140,12 @@ def set_personal(vault: Vault, prospect: Prospect, personal: ProspectData) -> No
     prospect.email_index = vault.index("email", email.casefold()) if email else None
     prospect.phone_index = vault.index("phone", phone) if phone else None
     prospect.mailbox_index = blind_index_of_mailbox(vault, email)
+
+
+def release_phone_from_forms(session: Session, prospect: Prospect) -> None:
+    """Note that an officer has given the phone number, so that withdrawing a form leaves it."""
+    forms = update(InterestSubmission).filter_by(prospect_id=prospect.id, added_phone=True)
+    session.execute(forms.values(added_phone=False))
 
 
 def blind_index_of_mailbox(vault: Vault, email: str | None) -> bytes | None:

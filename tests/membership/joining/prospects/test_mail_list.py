@@ -87,7 +87,7 @@ def test_strangers_tick_does_not_revive_a_withdrawn_consent(session: Session, va
     show_interest(session, vault, activity_id=uuid4())
     own = show_interest(session, vault)
     confirm_all(session, vault)
-    withdraw_interest(session, own)
+    withdraw_interest(session, vault, own)
     show_interest(session, vault)
     assert listed(session) == []
 
@@ -122,7 +122,7 @@ def test_withdrawn_request_takes_a_guest_off_the_list(session: Session, vault: V
     token = show_interest(session, vault)
     confirm_all(session, vault)
     assert len(listed(session)) == 1
-    withdraw_interest(session, token)
+    withdraw_interest(session, vault, token)
     assert listed(session) == []
 
 

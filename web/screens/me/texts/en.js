@@ -82,6 +82,7 @@ export default {
   "leading.list_changed": "The list has changed. Reload the page.",
   "leading.names_later": "You see the names from a week before the activity until a week after.",
   "leading.no_signups": "Nobody has signed up yet.",
+  "leading.guest_list": "Of whom guests ({count})",
   "leading.not_yours": "You do not lead this activity",
   "leading.not_yours_about": "It may have another leader. The page closes a week after the activity.",
   "leading.offer": "Offer to lead activities",

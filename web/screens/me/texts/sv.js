@@ -82,6 +82,7 @@ export default {
   "leading.list_changed": "Listan har ändrats. Ladda om sidan.",
   "leading.names_later": "Du ser namnen från en vecka före mötet till en vecka efter.",
   "leading.no_signups": "Ingen har anmält sig än.",
+  "leading.guest_list": "Varav gäster ({count})",
   "leading.not_yours": "Du leder inte det här mötet",
   "leading.not_yours_about": "Det kan ha fått en annan ledare. En vecka efter mötet stängs sidan.",
   "leading.offer": "Erbjud dig att leda möten",

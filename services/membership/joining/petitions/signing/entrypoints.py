@@ -23,8 +23,9 @@ class SigningEntrypoints(EntrypointsBase):
     ) -> FormResponse:
         """Sign a petition. The signer confirms with a mailed 12-digit code, valid for 30 minutes.
 
-        One e-mail address gets at most six mails a day, four per client. Further mails are silently
-        dropped. A client may send 200 forms a day, for all petitions together (status 429).
+        One e-mail address gets at most six mails a day, four per client. It then gets one
+        notice of the limit. A client may send 200 forms a day, for all petitions together (status
+        429).
 
         A valid `proof` replaces the code, and the mail is then a receipt.
         """

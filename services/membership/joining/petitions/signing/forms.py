@@ -16,15 +16,22 @@ from infra.core.errors import Conflict
 from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.queries import get_row
+from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
+from services.membership.events import MailRequested
 from services.membership.joining.petitions.models import Petition, Signature, SignerData
 from services.membership.joining.petitions.schemas import SignatureRequest
 from services.membership.joining.petitions.signing.confirming import confirm_form
 from services.membership.joining.petitions.signing.mails import mail_code_or_receipt
 from services.membership.joining.proofs import is_valid_proof
-from services.membership.member_details.attempts import count_attempt, count_public_form, mailbox_of
+from services.membership.member_details.attempts import (
+    count_attempt,
+    count_public_form,
+    is_first_refusal_today,
+    mailbox_of,
+)
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.name_index import blind_index_of_first_name
 from services.membership.member_details.name_words import fold_name
@@ -57,6 +64,8 @@ def sign_petition(
         if has_proof:
             form = confirm_form(session, tree, vault, form.id, request.token)
         mail_code_or_receipt(session, form)
+    elif created.is_new and is_first_refusal_today(session, vault, "signature", request.email):
+        outbox.append(session, MailRequested(kind="code_limit", to_ids=[form.id]))
     return has_proof and form.signed_on is not None
 
 

@@ -148,9 +148,6 @@ def new_request(seeded: SeededData, field: TextField) -> Request:
         case "/campaign/activities/restore", "link":
             cancel = f"/activities/{path['activity_id']}/cancel"
             seeded.campaign.write("POST", cancel, {"reason": "weather"})
-        case "/campaign/activities/series/revert", "dates.closed_reason":
-            path["activity_id"] = seeded.campaign.activity()
-            body["dates"] = [{"activity_id": path["activity_id"], "open": False}]
         case "/campaign/consultations", "statements":
             del body["options"]
         case "/campaign/consultations/open", "units":

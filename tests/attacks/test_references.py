@@ -69,6 +69,8 @@ REPLACES = {"repeats": ["outcome"], "voids": ["area_id", "assignment_id", "door"
 
 NO_REFERENCES = {
     "id": "the caller makes it up",
+    "edit_id": "the caller makes it up, and it counts only for the activity in the path",
+    "only_ids": "it only narrows down the caller's own sign-ups",
     "retry_id": "the caller makes it up",
     "conference_id": "the party's conference is everybody's",
     "districts.code": "it names an election district of the request's own unit",

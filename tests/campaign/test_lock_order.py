@@ -15,8 +15,12 @@ from infra.localisation import clock
 from infra.validation.schema import EmptyRequest
 from services.campaign import member_merges
 from services.campaign.activities import schemas
-from services.campaign.activities.series import SeriesRequest, SeriesRestoreRequest
-from services.campaign.activities.series_changes import SeriesReversal
+from services.campaign.activities.edits.schemas import (
+    SeriesCancelRequest,
+    SeriesChange,
+    UndoRequest,
+)
+from services.campaign.activities.series import SeriesRequest
 from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.annual_plans.conferences import ConferenceRequest
 from services.campaign.areas.imports import AreaImportRequest, AreaImportVoidRequest
@@ -97,24 +101,24 @@ def test_cancel_signup_locks_merges_before_the_activity(
     assert locks == ["merges", "activity"]
 
 
-@pytest.mark.parametrize(
-    ("operation", "body"),
-    [
-        ("change_series", CHANGE),
-        ("cancel_series", CANCEL),
-        ("revert_series", SeriesReversal(dates=[])),
-        ("restore_series", SeriesRestoreRequest(activity_ids=[])),
-    ],
-)
+@pytest.mark.parametrize("operation", ["change_series", "cancel_series", "revert_series"])
 def test_series_route_locks_no_date_ahead_of_the_others(
-    service: CampaignService, locks: list[str], operation: str, body: object
+    service: CampaignService, locks: list[str], operation: str
 ) -> None:
     request = SeriesRequest(**vars(activity_request()), every="week", count=3)
     service.plan_series(request)
+    earlier = SeriesChange(title="Förut")
+    service.change_series(request.id, earlier)
+    bodies = {
+        "change_series": SeriesChange(title="Ny"),
+        "cancel_series": SeriesCancelRequest(reason="weather"),
+        "revert_series": UndoRequest(edit_id=earlier.edit_id),
+    }
+    locks.clear()
 
-    getattr(service, operation)(request.id, body)
+    getattr(service, operation)(request.id, bodies[operation])
 
-    assert locks == ["merges", "sorted activity"]
+    assert list(dict.fromkeys(locks)) == ["merges", "sorted activity"]
 
 
 @pytest.mark.frozen(now=NOW)

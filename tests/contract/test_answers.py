@@ -22,6 +22,8 @@ INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
 CONFLICTS = {name: example.conflict for name, example in EXAMPLES.items() if example.conflict}
 
 NOT_COMPARED = {
+    # Another id makes another edit, and the same id with another reach corrects the edit.
+    "campaign POST /activities/{activity_id}/series/cancel": {"edit_id", "only_this"},
     # These are conditions for merging, and don't change what a merge does.
     "membership POST /members/{member_id}/merge": {"revision", "into_revision", "rejoins"},
     # These are ignored, because the example lacks the scope `events:read`, and supplies the secret.

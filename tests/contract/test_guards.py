@@ -51,7 +51,7 @@ EXCEPTIONS: dict[Guards, str] = {
         # Everyday work.
         "answer_host_offer set_template_hosting "
         "choose_campaign_areas end_canvass import_areas void_area_import "
-        "report_session restore_series revert_series void_completions withdraw_offers "
+        "report_session revert_series void_completions withdraw_offers "
         "adapt_annual_plan_entry add_annual_plan_entry add_statement add_task add_template "
         "add_template_version add_topics answer_proposals approve_application assign_area "
         "attend_conference begin_area_round cancel_activity cancel_import cancel_series "

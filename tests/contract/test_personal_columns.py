@@ -58,7 +58,7 @@ VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for t
 
 THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course"
-    r"|device|delivery|door|door_report|draw|ending|enrolment|entry|event|import|link|original"
+    r"|device|delivery|door|door_report|draw|edit|ending|enrolment|entry|event|import|link|original"
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|role|series"
     r"|session|signup|first_signup|statement|task|template|wave|plan|about)_id"
     r"|id|corrects|topic_group"

@@ -6,7 +6,7 @@
  *
  *     activity               the id of the activity
  *     starts, place, mode    the activity as the page shows it
- *     all-day, remote        the words for an activity without hours, and for one without a place
+ *     all-day, online        the words for an activity without hours, and for one without a place
  */
 
 import { callApi, ERROR_CODE, findAll, hasErrorCode, isChecked, pageData, showTemplate, updateValues } from "./view.js";
@@ -48,7 +48,7 @@ function showMove(form, { title, starts_at, all_day, place, mode }) {
   const day = start.toLocaleDateString(locale, { timeZone, dateStyle: "full" });
   const time = start.toLocaleTimeString(locale, { timeZone, hour: "2-digit", minute: "2-digit" });
   const when = `${day.charAt(0).toUpperCase()}${day.slice(1)}, ${all_day ? form.dataset.allDay : time}`;
-  const where = (mode === "remote" ? form.dataset.remote : place) ?? "";
+  const where = (mode === "remote" ? form.dataset.online : place) ?? "";
   const shown = { starts: starts_at, place: place ?? "", mode, about: `${title}. ${when}. ${where}` };
   for (const anyForm of findAll("[data-activity]")) Object.assign(anyForm.dataset, shown);
   updateValues({ isMoved: true, when, where });

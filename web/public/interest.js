@@ -43,7 +43,12 @@ import {
 } from "./view.js";
 
 /** The page shows one step at a time. These are the ids of their templates. The first step has no template. */
-const STEP = { first: null, callForm: "call", thanks: "asked", /** Thanks a guest without promising a sign-up. */ received: "received" };
+const STEP = {
+  first: null,
+  callForm: "call",
+  thanks: "asked",
+  /** Thanks a guest without promising a sign-up. */ received: "received",
+};
 
 /**
  * @typedef {object} Attempt

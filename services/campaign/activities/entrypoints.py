@@ -27,7 +27,7 @@ from infra.domain.takedowns import CHAIR_SCOPE
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.tree import ROOT, Tree
-from infra.service import Service, http, internal_rpc
+from infra.service import Service, http, internal_rpc, timer
 from infra.transport.api.arguments import UNLOCKED
 from infra.transport.http import RawResponse, exports
 from infra.validation.query_strings import Paging
@@ -39,10 +39,19 @@ from services.campaign.activities import (
     regulars,
     schemas,
     series,
-    series_changes,
     use_cases,
 )
 from services.campaign.activities.announcements import grouped_announcements
+from services.campaign.activities.edits.models import delete_expired_edits
+from services.campaign.activities.edits.schemas import (
+    EditResult,
+    SeriesCancelRequest,
+    SeriesChange,
+    UndoRequest,
+    UndoResult,
+)
+from services.campaign.activities.edits.undo import undo_edit
+from services.campaign.activities.edits.use_cases import make_edit
 from services.campaign.activities.kinds import ActivityKindRequest
 from services.campaign.activities.models import Activity, ActivityKind
 from services.campaign.activities.permissions import (
@@ -335,11 +344,15 @@ class ActivityEntrypoints(Service):
             check_template(session, tree, body.template_id, body.unit)
         return created
 
+    @http("GET", "/activities/series/days", "campaign:activities")
+    def get_series_days(self, query: series.SeriesDaysQuery) -> series.SeriesDays:
+        """List the days that a series would get, without planning it."""
+        return series.list_days(query)
+
     @http(
         "PATCH",
         "/activities/<uuid:activity_id>/series",
         "campaign:activities",
-        response=ActivityResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
@@ -348,24 +361,40 @@ class ActivityEntrypoints(Service):
         session: Session,
         tree: Tree,
         activity: Annotated[OrganisedActivity, UNLOCKED],
-        body: ActivityChange,
-    ) -> Page[Activity]:
-        """Change a planned activity and the later activities in its series, and list them.
+        body: SeriesChange,
+    ) -> EditResult:
+        """Change a planned activity and its later dates, in a way that can be undone.
 
         A later activity that was edited individually keeps the edited values. For example, an
         activity that was moved is not moved again, but does get a new title. If a monthly series
         moves to another week of the month, the later activities move to that week too.
         """
-        dates = series_changes.change_series(session, tree, activity, body)
+        result = make_edit(session, tree, activity, body)
         if body.entry_id is not UNSET:
             check_entry(session, tree, body.entry_id, activity.unit)
-        return Page(dates, None)
+        return result
+
+    @http(
+        "POST",
+        "/activities/<uuid:activity_id>/series/cancel",
+        "campaign:activities",
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def cancel_series(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[OrganisedActivity, UNLOCKED],
+        body: SeriesCancelRequest,
+    ) -> EditResult:
+        """Cancel an activity and the later activities in its series, so that it can be undone."""
+        return make_edit(session, tree, activity, body)
 
     @http(
         "POST",
         "/activities/<uuid:activity_id>/series/revert",
         "campaign:activities",
-        response=ActivityResponse,
         needs_recent_passkey=False,
         change_log_retention="short",
     )
@@ -374,50 +403,16 @@ class ActivityEntrypoints(Service):
         session: Session,
         tree: Tree,
         activity: Annotated[OrganisedActivity, UNLOCKED],
-        body: series_changes.SeriesReversal,
-    ) -> Activity:
-        """Undo a change of a series, by giving each of the named activities its earlier values."""
-        series_changes.revert_series(session, tree, activity, body)
-        for reversal in body.dates:
-            if reversal.entry_id is not UNSET:
-                check_entry(session, tree, reversal.entry_id, activity.unit)
-        return activity
+        body: UndoRequest,
+    ) -> UndoResult:
+        """Undo a change or cancellation from the last 24 hours. Later work stands."""
+        return undo_edit(session, tree, activity, body.edit_id)
 
-    @http(
-        "POST",
-        "/activities/<uuid:activity_id>/series/cancel",
-        "campaign:activities",
-        response=ActivityResponse,
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def cancel_series(
-        self,
-        session: Session,
-        activity: Annotated[OrganisedActivity, UNLOCKED],
-        body: ActivityCancelRequest,
-    ) -> Activity:
-        """Cancel an activity and the later activities in its series."""
-        series.cancel_series(session, activity, body.reason)
-        return activity
-
-    @http(
-        "POST",
-        "/activities/<uuid:activity_id>/series/restore",
-        "campaign:activities",
-        response=ActivityResponse,
-        needs_recent_passkey=False,
-        change_log_retention="short",
-    )
-    def restore_series(
-        self,
-        session: Session,
-        activity: Annotated[OrganisedActivity, UNLOCKED],
-        body: series.SeriesRestoreRequest,
-    ) -> Activity:
-        """Undo the cancellation of several activities in a series. Their sign-ups are kept."""
-        series.restore_series(session, activity, body.activity_ids)
-        return activity
+    @timer(interval=3600, eager=True)
+    def delete_expired_edits(self) -> bool:
+        with self.database.transaction() as session:
+            delete_expired_edits(session)
+        return False
 
     @http(
         "POST", "/activities/<uuid:activity_id>/take-down", CHAIR_SCOPE, response=ActivityResponse

@@ -4,20 +4,25 @@ Each date of a series is a separate activity, with a sign-up of its own.
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass
-from uuid import UUID
+from dataclasses import dataclass, field
+from typing import Annotated
+from uuid import UUID, uuid5
 
+from marshmallow.validate import Length
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound
+from infra.core.ids import new_id
 from infra.database.attempts import count_own_action
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from infra.validation.fields import NewId
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.boards import boards_of_member
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
+from services.campaign.activities.series_dates import MAX_DATES
 from services.campaign.activities.signups import use_cases as signups
 from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.known_members import CurrentMember
@@ -29,9 +34,14 @@ NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
 class OwnSignupRequest:
     """A member's request to sign up. `series` also signs up for the later dates of a series."""
 
+    id: NewId = field(default_factory=new_id)
+    """Names the request, so that a repetition is told which sign-ups it added."""
     activity_id: UUID
     remote: bool | None = None
     series: bool = False
+
+    def signup_id_for(self, activity_id: UUID, member_id: UUID) -> UUID:
+        return uuid5(self.id, f"{activity_id} {member_id}")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,6 +49,8 @@ class OwnCancelRequest:
     """A cancellation of a sign-up. With `series`, it also covers the later dates of the series."""
 
     series: bool = False
+    only_ids: Annotated[list[UUID] | None, Length(max=MAX_DATES)] = None
+    """Leaves the other sign-ups as they are."""
 
 
 def sign_up(
@@ -60,12 +72,12 @@ def sign_up(
     if not all(_find_signup(session, activity, member.id) for activity in dates):
         count_own_action(session, "sign_up", member.id)  # Raises if over the daily limit.
     with grouped_announcements(session):  # One mail for the series, and not for each date.
-        signup = _sign_up_once(session, first, member.id, request.remote)
+        signup = _sign_up_once(session, first, member.id, request, request.remote)
         for activity in dates[1:]:
             # Only a hybrid activity lets the member choose whether to take part remotely.
             are_both_hybrid = first.mode == "hybrid" and activity.mode == "hybrid"
             remote = signup.remote if are_both_hybrid else None
-            _sign_up_once(session, activity, member.id, remote)
+            _sign_up_once(session, activity, member.id, request, remote)
     return signup
 
 
@@ -89,12 +101,18 @@ def _lock_dates(session: Session, activity_id: UUID, *, series: bool) -> list[Ac
 
 
 def _sign_up_once(
-    session: Session, activity: Activity, member_id: UUID, remote: bool | None
+    session: Session,
+    activity: Activity,
+    member_id: UUID,
+    own: OwnSignupRequest,
+    remote: bool | None,
 ) -> Signup:
     existing = _find_signup(session, activity, member_id)
     if existing is not None:
         return existing
-    request = SignupRequest(member_id=member_id, remote=remote)
+    request = SignupRequest(
+        id=own.signup_id_for(activity.id, member_id), member_id=member_id, remote=remote
+    )
     return signups.sign_up(session, activity, request).value
 
 
@@ -104,7 +122,12 @@ def _find_signup(session: Session, activity: Activity, member_id: UUID) -> Signu
 
 
 def cancel_signup(
-    session: Session, member: CurrentMember, signup_id: UUID, *, series: bool = False
+    session: Session,
+    member: CurrentMember,
+    signup_id: UUID,
+    *,
+    series: bool = False,
+    only_ids: Collection[UUID] | None = None,
 ) -> Signup:
     own = select(Signup.activity_id).filter_by(id=signup_id, member_id=member.id)
     activity_id = session.scalar(own)
@@ -119,7 +142,7 @@ def cancel_signup(
         cancelled = signups.cancel_signup(session, first, signup_id)
         for activity in later:
             signup = _find_signup(session, activity, member.id)
-            if signup is not None:
+            if signup is not None and (only_ids is None or signup.id in only_ids):
                 signups.cancel_signup(session, activity, signup.id)
     return cancelled
 

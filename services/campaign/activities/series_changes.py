@@ -8,23 +8,20 @@ to the school. Changing the place and the title from 3 March on gives all four t
 17 March stays at the school.
 """
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable
 from datetime import date, datetime
-from typing import Annotated, Any
-from uuid import UUID
+from functools import partial
+from typing import Any
 
-from marshmallow.validate import Length
 from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
 from infra.programme.tree import Tree
-from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
-from services.campaign.activities.queries import lock_later_dates, lock_named_dates
+from services.campaign.activities.queries import lock_later_dates
 from services.campaign.activities.schemas import LAST_INSTANT, ActivityChange
-from services.campaign.activities.series_dates import MAX_DATES, Hours, nth_day
+from services.campaign.activities.series_dates import Hours, nth_day
 from services.campaign.activities.use_cases import apply_change
 
 FieldGroup = tuple[str, ...]
@@ -36,52 +33,33 @@ Every other field, such as `title`, is a group by itself.
 """
 
 
-@dataclass(frozen=True, kw_only=True)
-class DateReversal(ActivityChange):
-    """The values that one date had before its series was changed."""
-
-    activity_id: UUID
-
-
-@dataclass(frozen=True, kw_only=True)
-class SeriesReversal:
-    dates: Annotated[list[DateReversal], Length(max=MAX_DATES)]
-
-
-def change_series(
-    session: Session, tree: Tree, edited: Activity, request: ActivityChange
-) -> list[Activity]:
-    """Apply the request to `edited`, and copy what it changed to the later planned dates.
-
-    Returns `edited` and those dates.
-    """
+def change_series(session: Session, tree: Tree, edited: Activity, request: ActivityChange) -> None:
+    """Apply the request to `edited`, and copy what it changed to the later planned dates."""
     later_dates = lock_later_dates(session, edited)
     with grouped_announcements(session):  # Participants get one mail about all the dates.
-        changed_fields = apply_change(session, tree, edited, request)
-        changed_groups = _groups_of(changed_fields)
-        has_new_day = "held_on" in changed_fields
-        for later in later_dates:
-            followed_groups = changed_groups - _groups_of(later.own_fields)
-            day = _day_following(edited, later) if has_new_day else later.held_on
-            apply_change(session, tree, later, _copy_of(edited, followed_groups, day))
+        spread_change(edited, later_dates, request, partial(apply_change, session, tree))
+
+
+def spread_change(
+    edited: Activity,
+    later_dates: Iterable[Activity],
+    request: ActivityChange,
+    apply: Callable[[Activity, ActivityChange], list[str]],
+) -> None:
+    """Give each date its share of the change. `apply` returns the fields that it has changed."""
+    changed_fields = apply(edited, request)
+    changed_groups = _groups_of(changed_fields)
+    has_new_day = "held_on" in changed_fields
+    for later in later_dates:
+        followed_groups = changed_groups - _groups_of(later.own_fields)
+        day = _day_following(edited, later) if has_new_day else later.held_on
+        apply(later, _copy_of(edited, followed_groups, day))
 
     # The values that were copied are now the series' values, and no longer the edited date's own.
     copied_fields = {name for group in changed_groups for name in group}
     if not has_new_day:
         copied_fields.discard("held_on")  # New hours alone leave every date on its day.
     edited.own_fields = sorted(set(edited.own_fields) - copied_fields)
-    return [edited, *later_dates]
-
-
-def revert_series(
-    session: Session, tree: Tree, activity: Activity, request: SeriesReversal
-) -> None:
-    """Give dates of the activity's series their earlier values, which do not become own fields."""
-    ids = [reversal.activity_id for reversal in request.dates]
-    dates = lock_named_dates(session, activity, ids, "dates")
-    with grouped_announcements(session):
-        for series_date, reversal in zip(dates, request.dates, strict=True):
-            apply_change(session, tree, series_date, from_attributes(ActivityChange, reversal))
 
 
 def _groups_of(names: Iterable[str]) -> set[FieldGroup]:

@@ -8,7 +8,7 @@ from infra.localisation import clock
 
 MAX_DATES = 53
 
-Interval = Literal["week", "two_weeks", "month"]
+Interval = Literal["week", "two_weeks", "month", "month_last"]
 WEEK = timedelta(weeks=1)
 
 
@@ -46,7 +46,8 @@ def nth_day(first: date, every: Interval, number: int) -> date:
     # If `first` is the second Tuesday of its month, find the first Tuesday and add one week.
     month_start = clock.add_months(first.replace(day=1), number)
     days_to_weekday = (first.weekday() - month_start.weekday()) % 7
-    weeks_into_month = (first.day - 1) // 7
+    is_last = every == "month_last" and (first + WEEK).month != first.month
+    weeks_into_month = 4 if is_last else (first.day - 1) // 7
     day = month_start + timedelta(days=days_to_weekday, weeks=weeks_into_month)
     # A month without a fifth Tuesday gets its fourth.
     return day if day.month == month_start.month else day - WEEK

@@ -17,6 +17,7 @@ from infra.events.event import Event
 from services.campaign.activities.attendance import link_prospects
 from services.campaign.activities.attendance_merges import erase_attendance
 from services.campaign.activities.boards import erase_seats
+from services.campaign.activities.edits.models import erase_leaders_in_edits
 from services.campaign.activities.leaders import release_leaders
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.annual_plans.calendars.tokens import revoke_and_replace_creator
@@ -113,11 +114,12 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
 def erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
-    # A merge leaves consultations' respondents and board seats under the duplicate's id, so these
-    # two need the duplicates' ids as well.
+    # A merge leaves consultations' respondents and board seats under the duplicate's id, and
+    # so do edits. These three need the duplicates' ids as well.
     ids_with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, ids_with_duplicates)
     erase_seats(session, ids_with_duplicates)
+    erase_leaders_in_edits(session, ids_with_duplicates)
     cancel_hosted_by(session, member_ids)
     release_leaders(session, member_ids)
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))

@@ -496,6 +496,14 @@ IN_PATHS: PathValues = {
 
 IN_DRAFT: PathValues = {"consultation_id": lambda seeded: seeded.campaign.draft()}
 
+
+def _undo_of_edit(seeded: SeededData) -> Body:
+    edit = {"edit_id": str(uuid4())}
+    path = f"/activities/{seeded.campaign.series_id}/series"
+    seeded.campaign.write("PATCH", path, edit | {"title": "".join(choices(ascii_lowercase, k=12))})
+    return edit
+
+
 EXAMPLES = {
     "campaign POST /activities": Example(_activity, conflict={"title": "En annan"}),
     "campaign POST /activities/series": Example(
@@ -527,17 +535,15 @@ EXAMPLES = {
     ),
     "campaign PATCH /activities/{activity_id}/series": Example(_activity_change, replay="harmless"),
     "campaign POST /activities/{activity_id}/series/revert": Example(
-        lambda seeded: {"dates": [{"activity_id": seeded.campaign.series_id, "title": "Förut"}]},
+        _undo_of_edit,
         path={"activity_id": lambda seeded: seeded.campaign.series_id},
         replay="harmless",
     ),
-    "campaign POST /activities/{activity_id}/series/restore": Example(
-        lambda seeded: {"activity_ids": [seeded.campaign.series_id]},
-        path={"activity_id": lambda seeded: seeded.campaign.series_id},
-        replay="harmless",
+    "campaign GET /activities/series/days": Example(
+        query={"first_day": str(TODAY), "every": "month", "count": "3"}
     ),
     "campaign POST /activities/{activity_id}/series/cancel": Example(
-        lambda _: {"reason": "weather"}, conflict={"reason": "other"}
+        lambda _: {"edit_id": str(uuid4()), "reason": "weather"}, conflict={"reason": "other"}
     ),
     "campaign POST /activities/{activity_id}/signups": Example(_signup, conflict={"remote": True}),
     "campaign POST /activities/{activity_id}/signups/{signup_id}/cancel": Example(

@@ -246,7 +246,7 @@ def test_all_prospects_with_the_address_follow_the_member(
 ) -> None:
     if is_former:
         leave(session, register(session, vault).id)
-    for changes in ({}, {"phone": None}, {"unit": "0180"}, {"name": "Åsis"}):
+    for changes in ({}, {"name": "Bo Öberg"}, {"unit": "0180"}, {"name": "Åsis"}):
         show_interest(session, vault, **changes)
     show_interest(session, vault, email="other@example.se")
     form = Form(session, vault)

@@ -94,7 +94,13 @@ def test_cancellation(trial, page, embedded, series_url, member_id, dates):
         page.get_by_label(dates).check()
         field(page, "Vädret").check()
 
-    trial(series_url, fill, "Ställ in mötet", field(page, "Lokal saknas").check)
+    trial(
+        series_url,
+        fill,
+        "Ställ in mötet",
+        field(page, "Lokal saknas").check,
+        no_again="A cancelled activity has no such form.",
+    )
 
 
 @pytest.mark.required

@@ -131,7 +131,7 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
     page.goto(f"/activities/{dates[3]['id']}")
     press(page, "Ändra")
     field(page, "Dag").fill(str(wednesday))
-    save(page, "Mötet är ändrat")
+    save(page, "är ändrat")
     page.goto(f"/activities/{dates[2]['id']}")
     press(page, "Ändra")
     page.get_by_label("Det här och de följande").check()
@@ -441,3 +441,25 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     press(page, "Stäng av adressen")
     expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
     assert page.request.get(address).status == 401
+
+
+def test_monthly_series_asks_for_the_week_and_shows_its_dates(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    sign_in(page, embedded, unit=unit)
+    page.goto("/activities?list=upcoming")
+    press(page, "Planera ett möte")
+    field(page, "Vad händer?").fill("Sista torsdagen")
+    field(page, "Plats").fill("Torget")
+    page.get_by_role("dialog").locator("[name=day]").fill("2038-01-28")
+    page.get_by_label("Upprepa").select_option("month")
+    field(page, "Antal gånger").fill("4")
+    days = page.get_by_text("Datumen blir")
+    page.get_by_label("Fjärde torsdagen").check()
+    expect(days).to_contain_text("22 apr")
+    page.get_by_label("Sista torsdagen").check()
+    expect(days).to_contain_text("29 apr")
+    check_accessibility(page)
+    save(page, "4 möten")
+
+    listed = embedded.call("GET", "campaign", f"/activities?unit={unit}").json()["items"]
+    assert [item["held_on"][5:] for item in listed] == ["01-28", "02-25", "03-25", "04-29"]

@@ -18,7 +18,7 @@ BRANCH = "2380"
 TITLE = "Fika för nya medlemmar"
 
 
-def publish_annual_plan(system: System, district: str = DISTRICT) -> None:
+def publish_annual_plan(system: System, district: str = DISTRICT) -> str:
     """Publish an annual plan that has the same activity all this year and all of the next."""
 
     def post(path: str, body: dict[str, Any]) -> str:
@@ -36,6 +36,7 @@ def publish_annual_plan(system: System, district: str = DISTRICT) -> None:
         entry = {"template_id": template, "title": TITLE, "units": [district], **days}
         post(f"/annual-plans/{annual_plan}/entries", entry)
     post(f"/annual-plans/{annual_plan}/publish", {})
+    return annual_plan
 
 
 def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
@@ -157,3 +158,19 @@ def test_branch_plans_from_annual_plan_and_undoes_a_commitment(
     page.go_back()
     commitment.get_by_role("button", name="Inte gjort").click()
     expect(page.get_by_text("0 av era egna 10 är gjorda")).to_be_visible()
+
+
+def test_plan_suggests_a_day_of_an_entry_that_ends_soon(page: Page, embedded: System) -> None:
+    plan_id = publish_annual_plan(embedded, "blekinge")
+    entries = embedded.call("GET", "campaign", f"/annual-plans/{plan_id}").json()["entries"]
+    entry = min(entries, key=lambda each: each["from"])
+    days = {"from": str(today()), "to": str(today())}
+    assert embedded.call(
+        "PATCH", "campaign", f"/annual-plans/{plan_id}/entries/{entry['id']}", days
+    ).ok
+    sign_in(page, embedded, unit="1080")
+    page.goto("/plan")
+    page.get_by_role("listitem").filter(has_text=TITLE).get_by_role(
+        "button", name="Planera"
+    ).click()
+    expect(page.get_by_role("dialog").locator("[name=day]")).to_have_value(str(today()))

@@ -50,7 +50,7 @@ def tick_as_present(browser: Browser, system: System, activity: str, name: str) 
         press(officer, "Ändra")
         for label, value in (("Dag", str(today())), ("Från", "00:00"), ("Till", "00:01")):
             field(officer, label).fill(value)
-        save(officer, "Mötet är ändrat")
+        save(officer, "är ändrat")
         officer.get_by_role("button", name="Vilka kom?").click()
         officer.get_by_role("checkbox", name=name).check()
         officer.get_by_role("button", name="Spara: 1 kom").click()

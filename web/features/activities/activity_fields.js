@@ -24,7 +24,6 @@ import { t } from "./texts/index.js";
 import { readTimes, renderTimeFields } from "./times.js";
 
 const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
-export const INTERVALS = /** @type {const} */ (["week", "two_weeks", "month"]);
 const NO_TEMPLATE = { value: "", label: "–" };
 
 /**
@@ -62,7 +61,8 @@ export const renderKindField = (fields, initialKind, unitCode) =>
  * @param {Fields} fields
  * @param {Initial} initial
  * @param {TimeValues} times
- * @param {{kindField?: Content, repeatFields?: Content}} onlyWhenNew Rendered fields, to be placed among the others.
+ * @param {{kindField?: Content, repeatFields?: () => Content}} onlyWhenNew Fields to place among the others. The
+ *   repetition is rendered after the day, which it reads.
  */
 export function renderActivityFields(fields, initial, times, { kindField, repeatFields } = {}) {
   const titleOptions = { value: initial.title };
@@ -74,7 +74,7 @@ export function renderActivityFields(fields, initial, times, { kindField, repeat
   };
   return html`
     ${fields.input("title", t("activities.what"), titleOptions)}${kindField}
-    ${renderTimeFields(fields, times)} ${repeatFields} ${renderPlaceFields(fields, initial)}
+    ${renderTimeFields(fields, times)} ${repeatFields?.()} ${renderPlaceFields(fields, initial)}
     ${fields.input("capacity", t("activities.seats"), capacityOptions)}
     ${renderDescriptionField(fields, initial)}
     ${renderAudienceFields(fields, initial)}`;
@@ -180,20 +180,4 @@ export function renderTemplateField(fields, initialId, templates) {
   choices.sort((a, b) => compareTexts(a.label, b.label));
   const options = { isOptional: true, value: initialId, onChange: fillInFromTemplate };
   return fields.select("template_id", t("activities.template"), [NO_TEMPLATE, ...choices], options);
-}
-
-/**
- * Asks whether the activity repeats (`every`), and if so, how many dates it has (`count`).
- *
- * @param {Fields} fields
- */
-export function renderRepeatFields(fields) {
-  const choices = [
-    { value: "", label: t("activities.once") },
-    ...INTERVALS.map((value) => ({ value, label: t(`activities.every.${value}`) })),
-  ];
-  return html`<div class="columns">
-    ${fields.select("every", t("activities.repeat"), choices, { isOptional: true })}
-    ${fields.values.text("every") ? fields.input("count", t("activities.how_many"), { type: "number", value: 10 }) : nothing}
-  </div>`;
 }

@@ -9,8 +9,6 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Values } from "../../ui/fields.js" */
-/** @import { MutationResult } from "../../ui/mutation.js" */
-/** @import { Changes } from "./changes.js" */
 /** @import { Period } from "./times.js" */
 import { getAll, post } from "../../api/client.js";
 import { limits } from "../../api/limits/campaign.js";
@@ -21,18 +19,12 @@ import { createStaticResource } from "../../ui/resource.js";
 import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
 import { isSame } from "../../ui/values.js";
-import {
-  INTERVALS,
-  readEditable,
-  renderActivityFields,
-  renderKindField,
-  renderRepeatFields,
-  renderTemplateField,
-} from "./activity_fields.js";
-import { findReversals, patchOneDate, patchThisAndLaterDates, readChanges, revertDates } from "./changes.js";
-import { FIRST_KIND, kinds } from "./details.js";
+import { readEditable, renderActivityFields, renderKindField, renderTemplateField } from "./activity_fields.js";
+import { changeDates, patchDates, readChanges } from "./changes.js";
+import { FIRST_KIND, hasRule, kinds } from "./details.js";
 import { createLeaderAndPartnerFields } from "./host_fields.js";
-import { fetchLaterDates, includesLaterDates, renderWhichDatesField } from "./series.js";
+import { createRepeatFields, readInterval } from "./repeat_fields.js";
+import { includesLaterDates, renderWhichDatesField } from "./series.js";
 import { t } from "./texts/index.js";
 import { timeValuesOf } from "./times.js";
 
@@ -51,33 +43,36 @@ import { timeValuesOf } from "./times.js";
 const DAYS_TO_INVITE = 7;
 const DAYS_PER_WEEK = 7;
 const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
-/** If one of these changes, the server mails those who signed up. See services/campaign/activities/use_cases.py. */
-const FIELDS_THAT_NOTIFY = ["starts_at", "ends_at", "place", "link", "mode"];
 
 // Planning a new activity
 
 /** The first day that leaves time to invite people. Days are strings such as "2026-05-03", and compare with `<`. */
 const soonestDay = () => addDays(today(), DAYS_TO_INVITE);
 
-/** @param {string | undefined} notBefore */
-function suggestDay(notBefore) {
+/**
+ * @param {string | undefined} notBefore
+ * @param {string | undefined} notAfter It wins over the time to invite.
+ */
+function suggestDay(notBefore, notAfter) {
   const soonest = soonestDay();
-  return notBefore && notBefore > soonest ? notBefore : soonest;
+  const day = notBefore && notBefore > soonest ? notBefore : soonest;
+  return notAfter && notAfter < day ? notAfter : day;
 }
 
 /**
  * Opens the dialog for a new activity.
  *
  * @param {Pick<Unit, "code">} unit
- * @param {Preset & {day?: string, from?: string}} options `day` is the day to suggest. Without it, the dialog picks a
- *   day, but none before `from`.
+ * @param {Preset & {day?: string, from?: string, to?: string}} options `day` is the day to suggest. Without it, the dialog picks a
+ *   day, but none before `from` or after `to`.
  * @param {Period} period The hours and the length to suggest.
  */
-export function planActivity(unit, { day, from, ...preset } = {}, period = EVENING) {
+export function planActivity(unit, { day, from, to, ...preset } = {}, period = EVENING) {
   const initial = { kind: FIRST_KIND, ...preset };
-  const times = { ...timeValuesOf(period), day: day ?? suggestDay(from) };
+  const times = { ...timeValuesOf(period), day: day ?? suggestDay(from, to) };
   const templates = createStaticResource(() => getAll("/campaign/templates", { query: { unit: unit.code } }));
   const renderLeaderAndPartners = createLeaderAndPartnerFields(initial, unit.code);
+  const renderRepeatFields = createRepeatFields();
   return openFormDialog({
     title: t("activities.plan"),
     limits: limits.SeriesRequest,
@@ -85,7 +80,7 @@ export function planActivity(unit, { day, from, ...preset } = {}, period = EVENI
       const templateField = renderTemplateField(fields, initial.template_id, templates.value ?? []);
       const onlyWhenNew = {
         kindField: renderKindField(fields, initial.kind, unit.code),
-        repeatFields: renderRepeatFields(fields),
+        repeatFields: () => renderRepeatFields(fields),
       };
       const { kind } = readFixed(fields.values, initial);
       return html`${templateField}${renderActivityFields(fields, { ...initial, kind }, times, onlyWhenNew)}
@@ -96,16 +91,16 @@ export function planActivity(unit, { day, from, ...preset } = {}, period = EVENI
       const stored = readFixed(values, initial);
       const { every, count, ...fixed } = stored;
       const body = { ...preset, id, unit: unit.code, ...fixed, ...readEditable(values) };
-      if (every) await post("/campaign/activities/series", { body: { ...body, every, count } });
-      else await post("/campaign/activities", { body });
-      const successMessage = describePlanned(values);
+      const { held_on } = every
+        ? await post("/campaign/activities/series", { body: { ...body, every, count } })
+        : await post("/campaign/activities", { body });
+      const successMessage = describePlanned(values, held_on);
       return { successMessage, href: buildUrl(`/activities/${id}`), undo: () => cancelAsMistake(id), stored };
     },
     async change(values, first) {
       if (!isSame(readFixed(values, initial), first?.stored)) return withFinalNotice(first);
-      const patchDates = values.text("every") ? patchThisAndLaterDates : patchOneDate;
-      await patchDates(values.id, readChanges(values).changes);
-      return { successMessage: describePlanned(values) };
+      const { days } = await patchDates(values.id, readChanges(values));
+      return { successMessage: describePlanned(values, days[0] ?? values.text("day")) };
     },
   });
 }
@@ -120,13 +115,18 @@ export function planActivity(unit, { day, from, ...preset } = {}, period = EVENI
 const readFixed = (values, initial) => ({
   kind: values.text("kind") || initial.kind,
   template_id: (values.get("template_id") ?? initial.template_id) || null,
-  every: INTERVALS.find((interval) => interval === values.text("every")),
+  every: readInterval(values),
   count: values.number("count"),
 });
 
-/** @param {Values} values */
-function describePlanned(values) {
-  const day = formatLongDay(values.text("day"));
+/**
+ * The server plans all the dates or none.
+ *
+ * @param {Values} values
+ * @param {string} firstDay
+ */
+function describePlanned(values, firstDay) {
+  const day = formatLongDay(firstDay);
   const count = values.number("count");
   return values.text("every") ? t("activities.planned_series", { day, count }) : t("activities.planned", { day });
 }
@@ -187,53 +187,16 @@ export function changeActivity(activity, hasInvited) {
     async change(values, first) {
       const hasOtherReach = first && includesLaterDates(values) !== Boolean(first.stored);
       if (hasOtherReach) return withFinalNotice(first);
-      if (includesLaterDates(values)) return changeThisAndLaterDates(activity, values, first?.stored);
-      const { changes, earlier } = readChanges(values);
-      await patchOneDate(activity.id, changes);
-      return {
-        successMessage: appendMailNotice(t("activities.changed"), activity, earlier),
-        undo: () => patchOneDate(activity.id, earlier),
-      };
+      return { ...(await changeDates(activity, values)), stored: includesLaterDates(values) };
     },
   });
-}
-
-/**
- * @param {Activity} activity
- * @param {Values} values
- * @param {Activity[]} [datesBefore] The dates as they were before an attempt that is stored.
- * @returns {Promise<MutationResult>}
- */
-async function changeThisAndLaterDates(activity, values, datesBefore) {
-  datesBefore ??= await fetchLaterDates(activity);
-  const { changes, earlier } = readChanges(values);
-  const { items: datesAfter } = await patchThisAndLaterDates(activity.id, changes);
-  const editableNames = /** @type {(keyof ReturnType<typeof readEditable>)[]} */ (Object.keys(readEditable(values)));
-  const reversals = findReversals(datesBefore, datesAfter, editableNames);
-  return {
-    successMessage: appendMailNotice(t("activities.changed_series", { count: reversals.length }), activity, earlier),
-    undo: () => revertDates(activity.id, reversals),
-    stored: datesBefore,
-  };
 }
 
 /** @param {Activity} activity */
 const hasSignups = (activity) => activity.signed_up_members + activity.signed_up_prospects > 0;
 
 /**
- * Adds to a success message that those who signed up are mailed, if they are.
- *
- * @param {string} message
- * @param {Activity} activity
- * @param {Changes} changes
- */
-function appendMailNotice(message, activity, changes) {
-  const sendsMail = hasSignups(activity) && FIELDS_THAT_NOTIFY.some((name) => name in changes);
-  return sendsMail ? `${message} ${t("activities.told")}` : message;
-}
-
-/**
- * Says that those who signed up are told of a change, whereas those who were only invited are not.
+ * Says that those who signed up or were summoned are told of a change, whereas those who were only invited are not.
  *
  * @param {Activity} activity
  * @param {boolean} hasInvited
@@ -241,7 +204,8 @@ function appendMailNotice(message, activity, changes) {
 export function renderSignupNotice(activity, hasInvited) {
   const sentences = [];
   if (hasSignups(activity)) sentences.push(t("activities.notified"));
-  if (hasInvited) sentences.push(t("activities.not_notified"));
+  if (hasInvited)
+    sentences.push(t(hasRule(activity.kind, "decides") ? "activities.summoned_notified" : "activities.not_notified"));
   if (!sentences.length) return nothing;
   return html`<p class="ds-alert" data-color="info">${sentences.join(" ")}</p>`;
 }

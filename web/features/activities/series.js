@@ -18,15 +18,6 @@ export const fetchDates = async ({ unit, series_id }) =>
   series_id ? getAll("/campaign/activities", { query: { unit, series_id } }) : [];
 
 /**
- * Returns the dates that a change of the series reaches from this one.
- * @param {Activity} activity
- */
-export const fetchLaterDates = async (activity) =>
-  (await fetchDates(activity)).filter(
-    (date) => date.status === "planned" && Date.parse(date.starts_at) >= Date.parse(activity.starts_at),
-  );
-
-/**
  * Asks whether a change is for one date, or also for the later ones. `includesLaterDates` reads the answer.
  * @param {Fields} fields
  * @param {Activity} activity

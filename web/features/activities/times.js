@@ -24,7 +24,7 @@ import { html, nothing } from "../../ui/html.js";
 const MAX_DAYS = 14;
 const DAY_MS = 86_400_000;
 /** These limits only catch a mistyped year. They keep a margin to those of the API. */
-const DAY_LIMITS = { min: "2015-01-02", max: "2099-12-01" };
+export const DAY_LIMITS = { min: "2015-01-02", max: "2099-12-01" };
 
 /**
  * Returns "18:00", or "All day".

@@ -17,9 +17,9 @@
 import { post } from "../../api/client.js";
 import { limits } from "../../api/limits/campaign.js";
 import { renderSignupNotice } from "../../features/activities/activity_form.js";
-import { patchOneDate } from "../../features/activities/changes.js";
+import { cancelDates, patchOneDate } from "../../features/activities/changes.js";
 import { knownReasonOrOther, REASONS } from "../../features/activities/details.js";
-import { fetchLaterDates, includesLaterDates, renderWhichDatesField } from "../../features/activities/series.js";
+import { renderWhichDatesField } from "../../features/activities/series.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
@@ -119,28 +119,8 @@ export function cancelActivity(activity, hasInvited) {
       return html`${notice}${whichDatesField}
         ${fields.choices("reason", t("activities.reason"), reasons)}`;
     },
-    async save(values) {
-      const reason = values.text("reason");
-      if (includesLaterDates(values)) return cancelThisAndLaterDates(activity, reason);
-      await postCancel(activity, reason);
-      return { successMessage: t("activities.cancelled"), undo: () => postRestore(activity, activity.link) };
-    },
+    save: (values) => cancelDates(activity, values, knownReasonOrOther(values.text("reason"))),
   });
-}
-
-/**
- * @param {Activity} activity
- * @param {string} reason
- */
-async function cancelThisAndLaterDates(activity, reason) {
-  const dates = await fetchLaterDates(activity); // Includes this date.
-  const body = { reason: knownReasonOrOther(reason) };
-  await post("/campaign/activities/{activity_id}/series/cancel", { path: pathOf(activity), body });
-  const restoration = { path: pathOf(activity), body: { activity_ids: dates.map(({ id }) => id) } };
-  return {
-    successMessage: t("activities.cancelled_series", { count: dates.length }),
-    undo: () => post("/campaign/activities/{activity_id}/series/restore", restoration),
-  };
 }
 
 /**

@@ -13,6 +13,7 @@
 /** @import { ErrorFormatter } from "../../ui/errors.js" */
 /** @import { Activity } from "./activities.js" */
 import { post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
 import { formatLongDay, formatTime } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { html, nothing } from "../../ui/html.js";
@@ -83,13 +84,13 @@ async function signUpForOneDate(activity, remote) {
  * @param {Activity} activity
  * @param {boolean | null} remote
  */
-async function signUpForRemainingDates({ id, remainingDates }, remote) {
-  const signup = await post("/campaign/me/signups", { body: { activity_id: id, remote, series: true } });
-  const successMessage = describeReceipt(signup);
-  // An undo cancels all remaining dates, so it would also cancel any sign-up that the member had before.
-  const hadSignups = remainingDates.some((date) => date.signup);
-  if (hadSignups) return { successMessage };
-  return { successMessage, undo: () => postCancel(signup.id, true) };
+async function signUpForRemainingDates({ id }, remote) {
+  const receipt = await post("/campaign/me/signups", { body: { id: newId(), activity_id: id, remote, series: true } });
+  const successMessage = describeReceipt(receipt);
+  const [signup_id] = receipt.added_ids;
+  if (!signup_id) return { successMessage };
+  const undoing = { path: { signup_id }, body: { series: true, only_ids: receipt.added_ids } };
+  return { successMessage, undo: () => post("/campaign/me/signups/{signup_id}/cancel", undoing) };
 }
 
 /**

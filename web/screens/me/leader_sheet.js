@@ -1,7 +1,7 @@
 /** The sheet, which tells an activity's leader who has signed up. It is rendered as a list, or as fields for checking who came. */
 
 /** @import { Fields, Values } from "../../ui/fields.js" */
-import { html } from "../../ui/html.js";
+import { html, nothing } from "../../ui/html.js";
 import { emptyState, itemList } from "../../ui/layout.js";
 import { t } from "./texts/index.js";
 

@@ -109,7 +109,7 @@ class SignupEntrypoints(Service):
         lock_merges(session)
         member = signed_in_member(session, self.caller)
         signup = own_signups.sign_up(session, tree, member, body)
-        return describe_receipt(session, signup, series=body.series)
+        return describe_receipt(session, signup, body)
 
     @http(
         "POST",
@@ -123,7 +123,9 @@ class SignupEntrypoints(Service):
     ) -> Signup:
         """Cancel the caller's sign-up. The seat goes to the first person on the waiting list."""
         member = signed_in_member(session, self.caller)
-        return own_signups.cancel_signup(session, member, signup_id, series=body.series)
+        return own_signups.cancel_signup(
+            session, member, signup_id, series=body.series, only_ids=body.only_ids
+        )
 
     @http("POST", "/guest-signups/lookup", None, writes=False)
     def get_guest_signup(self, session: Session, body: GuestTokenRequest) -> GuestSignup:

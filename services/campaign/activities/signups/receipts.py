@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -9,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.validation.schema import from_attributes, not_none
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.own_activities import OwnSignup
-from services.campaign.activities.own_signups import own_signup_condition
+from services.campaign.activities.own_signups import OwnSignupRequest, own_signup_condition
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -18,6 +19,7 @@ class SignupReceipt(OwnSignup):
 
     `dates` counts this date and, for a request about a series, the member's later dates in it.
     `waiting_dates` counts those of them on which the member is on the waiting list.
+    `added_ids` are the sign-ups that this request made, earliest date first.
     """
 
     title: str
@@ -26,21 +28,27 @@ class SignupReceipt(OwnSignup):
     place: str | None
     dates: int
     waiting_dates: int
+    added_ids: list[UUID]
 
 
-def describe_receipt(session: Session, signup: Signup, *, series: bool) -> SignupReceipt:
+def describe_receipt(session: Session, signup: Signup, request: OwnSignupRequest) -> SignupReceipt:
     activity = session.get_one(Activity, signup.activity_id)
-    statuses = [signup.status]
-    if series and activity.series_id:
-        later = select(Signup.status).join(Activity, Activity.id == Signup.activity_id)
-        statuses += session.scalars(
+    member_id = not_none(signup.member_id)
+    signups = [signup]
+    if request.series and activity.series_id:
+        later = select(Signup).join(Activity, Activity.id == Signup.activity_id)
+        signups += session.scalars(
             later.where(
                 Activity.series_id == activity.series_id,
                 Activity.starts_at > activity.starts_at,
                 Activity.status == "planned",
-                own_signup_condition(not_none(signup.member_id)),
-            )
+                own_signup_condition(member_id),
+            ).order_by(Activity.starts_at)
         )
+    statuses = [each.status for each in signups]
+    added_ids = [
+        each.id for each in signups if each.id == request.signup_id_for(each.activity_id, member_id)
+    ]
     return from_attributes(
         SignupReceipt,
         signup,
@@ -50,4 +58,5 @@ def describe_receipt(session: Session, signup: Signup, *, series: bool) -> Signu
         place=activity.place,
         dates=len(statuses),
         waiting_dates=statuses.count("waiting"),
+        added_ids=added_ids,
     )

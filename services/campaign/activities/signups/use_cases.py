@@ -56,6 +56,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Cre
         member_id=member_id,
         prospect_id=request.prospect_id,
         remote=activity.mode == "remote" or bool(request.remote),
+        public=False,
     )
     is_full = signup.needs_seat(activity.mode) and count_free_seats(session, activity) == 0
     signup.status = "waiting" if is_full else "signed_up"
@@ -80,6 +81,11 @@ def store_statuses_at_cancellation(session: Session, activity: Activity) -> None
     for signup in session.scalars(select(Signup).where(Signup.activity_id == activity.id)).all():
         is_told = holder_may_see(session, activity, signup)
         signup.status_at_cancellation = signup.status if is_told else None
+
+
+def clear_statuses_at_cancellation(session: Session, activity: Activity) -> None:
+    of_activity = update(Signup).where(Signup.activity_id == activity.id)
+    session.execute(of_activity.values(status_at_cancellation=None))
 
 
 def next_signup_number(session: Session, activity: Activity) -> int:

@@ -32,6 +32,7 @@ ALWAYS = {
 HISTORY = {
     "*.feed": "The edit has an event of its own. What the events lead to is compared.",
     "*.change_entry": "The edit is a change of its own.",
+    "campaign.activity_edit": "As the change log.",
     "membership.audit_entry": "As the change log.",
     "membership.unsent_change": "It keeps each earlier value, which the fee system may still have.",
     "membership.sign_in_change": "As the change log.",
@@ -53,6 +54,7 @@ LOGS = {
     "membership.opt_out": "It logs a member's choices. `mail.choice` has the one that applies.",
     "*unit_version": "It logs the units' versions. A new name leaves each day's parent as it was.",
     "metrics.target_change": "It is the log of the targets.",
+    "campaign.activity_edit": "It is the last day's log of edits, which only an undo reads.",
     "mail.mailbox": "Mail that has gone cannot be taken back.",
     "mail.message where is_prepared": "Its deliveries are compared.",
     "mail.delivery where state is sent": "As the mailbox.",

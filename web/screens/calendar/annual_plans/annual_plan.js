@@ -65,7 +65,7 @@ function entryRow(unit, year, entry) {
   // An entry without a `unit_kind` is for every level, such as both districts and branches.
   const isForThisLevel = (entry.unit_kind ?? unit.kind) === unit.kind;
   const canPlan = to >= today() && isForThisLevel;
-  const plan = () => planActivity(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
+  const plan = () => planActivity(unit, { entry_id: id, template_id, title, from, to, ...(kind && { kind }) });
   return {
     title: html`<button class="as-link" type="button" @click=${() => openEntry(unit, entry.annualPlan, entry)}>${title}</button>`,
     description: renderMonths(entry, year),

@@ -3,6 +3,7 @@
 /** @import { Screen, Unit } from "../../../types.js" */
 import { get, getAll, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
+import { pinned } from "../../../api/token.js";
 import { planActivity } from "../../../features/activities/activity_form.js";
 import { kindWith, venueOf } from "../../../features/activities/details.js";
 import { hoursOf } from "../../../features/activities/times.js";
@@ -66,6 +67,7 @@ function renderNoConference(unit, year) {
     kind,
     title: `${programme.activity_kinds[kind]?.name[programme.languages[0]]} ${year}`,
     from: `${year}-01-01`,
+    to: `${year}-12-31`,
   };
   const plan = () => planActivity(unit, preset, hours);
   return card(
@@ -78,12 +80,13 @@ function renderNoConference(unit, year) {
  * @param {Conference} conference
  * @param {string[]} units
  */
-function recordPresence({ activity_id }, units) {
+function recordPresence({ activity_id, status }, units) {
   const count = units.length;
   const names = units.slice(0, 10).map(unitName).join(", ") + (count > 10 ? " …" : "");
+  const marksAsHeld = status === "planned" && pinned?.unit === programme.root;
   const question = {
     title: t("conference.record_title", { count }),
-    message: t("conference.record_about", { names }),
+    message: `${t("conference.record_about", { names })} ${marksAsHeld ? t("conference.marks_held") : ""}`,
   };
   return confirmAndMutate({ ...question, confirmLabel: t("conference.record"), isDestructive: false }, async () => {
     await post("/campaign/conferences/{activity_id}/attendance", { path: { activity_id }, body: { units } });

@@ -23,6 +23,7 @@ export default {
   "conference.empty.present": "Nobody is recorded yet. Tick those who took part under “Not recorded”.",
   "conference.list.absent": "Not recorded",
   "conference.list.present": "Took part",
+  "conference.marks_held": "The conference then counts as held, and its details cannot be changed.",
   "conference.none": "{Party.the} has entered no conference for {year}.",
   "conference.not_begun":
     "When the conference has begun, record here which {district.other} and {branch.other} take part.",
@@ -60,11 +61,10 @@ export default {
     "The notice goes to everybody who is listed under The board, including those whose role gives no access to Samtal. Nobody else sees it.",
   "activities.cancel": "Call off",
   "activities.cancel_signup": "Cancel sign-up",
-  "activities.cancel_seat_about": "{name} is taken off the list. The seat goes to the first person who is waiting, if there is one.",
+  "activities.cancel_seat_about":
+    "{name} is taken off the list. The seat goes to the first person who is waiting, if there is one.",
   "activities.cancel_signup_about": "{name} is taken off the list.",
   "activities.cancel_title": "Call off the activity",
-  "activities.cancelled": "The activity is cancelled.",
-  "activities.cancelled_series": { one: "{count} activity is cancelled.", other: "{count} activities are cancelled." },
   "activities.change": "Change",
   "activities.change_evaluation": "Change the evaluation",
   "activities.board": "The board only",

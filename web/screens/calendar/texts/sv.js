@@ -23,6 +23,7 @@ export default {
   "conference.empty.present": "Ingen är antecknad än. Bocka för dem som var med under ”Inte antecknade”.",
   "conference.list.absent": "Inte antecknade",
   "conference.list.present": "Var med",
+  "conference.marks_held": "Konferensen räknas då som genomförd, och uppgifterna om den går inte att ändra.",
   "conference.none": "{Party.the} har ingen verksamhetskonferens inlagd för {year}.",
   "conference.not_begun":
     "När konferensen har börjat antecknar ni här vilka {district.other} och {branch.other} som är med.",
@@ -64,11 +65,10 @@ export default {
     "Kallelsen går till alla som står under Styrelsen, också till dem som saknar behörighet i Samtal. Ingen annan ser den.",
   "activities.cancel": "Ställ in",
   "activities.cancel_signup": "Avanmäl",
-  "activities.cancel_seat_about": "{name} tas bort från listan. Platsen går till den som står först i kön, om någon gör det.",
+  "activities.cancel_seat_about":
+    "{name} tas bort från listan. Platsen går till den som står först i kön, om någon gör det.",
   "activities.cancel_signup_about": "{name} tas bort från listan.",
   "activities.cancel_title": "Ställ in mötet",
-  "activities.cancelled": "Mötet är inställt.",
-  "activities.cancelled_series": { one: "{count} möte är inställt.", other: "{count} möten är inställda." },
   "activities.change": "Ändra",
   "activities.change_evaluation": "Ändra utvärderingen",
   "activities.board": "Bara styrelsen",

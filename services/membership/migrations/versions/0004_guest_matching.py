@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from alembic import op
 
 revision = "guest_matching"
-down_revision = "from_format_1"
+down_revision = "undone_edits"
 
 
 def upgrade() -> None:

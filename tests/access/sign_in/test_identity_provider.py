@@ -145,7 +145,7 @@ def test_unknown_authorisation_code_is_refused(browser: Device) -> None:
         {"nonce": "of another sign-in"},
         {"nonce": None},
         {"exp": int(time.time()) - 3600},
-        {"iat": int(time.time()) + 3600},
+        {"iat": int(time.time()) + 86400},  # Computed at collection, so it must outlast the run.
         {"sub": None},
         {"auth_time": int(time.time()) - 3600},
     ],

@@ -72,6 +72,10 @@ GET_HISTORY = {
     service: Call(service, "get_history", PersonRequest, History)
     for service in ("mail", "campaign", "training")
 }
+LIST_NOT_RESTORED = {
+    service: Call(service, "list_not_restored", PersonRequest, History)
+    for service in ("campaign", "training")
+}
 EXPORT_PERSON = {
     service: Call(service, "export_person", PersonRequest, PersonExport)
     for service in SERVICES

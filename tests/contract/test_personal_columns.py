@@ -1,7 +1,8 @@
-"""Export and erasure account for every column that can hold a person's id.
+"""Export, erasure and merges account for every column that can hold a person's id.
 
-The tests put one row into each table, name the person in one column, and look at what export and
-erasure do with it. A new column of ids fails here until it is handled, or listed with a reason.
+The tests put one row into each table, name the person in one column, and look at what export,
+erasure, a merge and its undo do with it.
+A new column of ids fails here until it is handled, or listed with a reason.
 """
 
 import re
@@ -26,6 +27,7 @@ from sqlalchemy import (
     inspect,
     select,
     text,
+    update,
 )
 from sqlalchemy.orm import Session
 
@@ -33,6 +35,8 @@ from infra.config import SERVICES
 from infra.contracts.export_sections import read_sections
 from infra.contracts.privacy import PersonRequest
 from infra.database import Base, Database
+from infra.domain.organisation.merges import MergeData
+from infra.domain.organisation.units import load_tree
 from infra.events.event import type_of
 from infra.localisation import clock
 from infra.security.encryption import Cipher
@@ -43,9 +47,13 @@ from services.campaign.members.changes import erase_members
 from services.mail.members.erasure import erase_people
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
+from services.membership.member_details.member_fields import personal_values
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership
 from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.register.merging.merge_undo import void_merge
+from services.membership.register.merging.merges import merge_members
+from services.metrics.counting import leader_education
 from tests.membership.concurrency import locked
 from tests.support.databases import new_database
 from tests.support.process import PROJECT
@@ -53,13 +61,14 @@ from tests.training.factories import erased
 
 pytestmark = pytest.mark.slow
 
-MEMBER, PROSPECT, SOMEBODY, THING = (UUID(digit * 32) for digit in "abcd")
+MEMBER, PROSPECT, SOMEBODY, THING, TARGET = (UUID(digit * 32) for digit in "abcde")
 VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course"
     r"|device|delivery|door|door_report|draw|edit|ending|enrolment|entry|event|import|link|original"
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|role|series"
+    r"|departure_request"
     r"|session|signup|first_signup|statement|task|template|wave|plan|about)_id"
     r"|id|corrects|topic_group"
 )
@@ -87,7 +96,11 @@ MERGES = "it links two ids of one person, and the export follows it"
 LINKS = "anybody can send a stranger's details by their own link, and would see them join"
 RESEMBLES = "it would tell that somebody similar is or was a member"
 EARLIER_ID = "the id from before a merge, in a row that is handled by its `member_id`"
+UNDO_NOTE = "a note for undoing a merge or a departure"
 NOT_EXPORTED = {
+    "campaign area_assignment.recorded_for": EARLIER_ID,
+    "campaign conversation.recorded_for": EARLIER_ID,
+    "campaign taken_record.recorded_for": UNDO_NOTE,
     "campaign attendance.recorded_for": EARLIER_ID,
     "membership journey_completion.recorded_for": EARLIER_ID,
     "training completion.merged_from": EARLIER_ID,
@@ -146,7 +159,9 @@ NOT_ERASED = {
     "metrics metrics_merged_member.into_id": COUNTS,
     "metrics metrics_merged_member.member_id": COUNTS,
     "metrics counted_offer.member_id": COUNTS,
+    "campaign area_assignment.recorded_for": EARLIER_ID,
     "campaign attendance.recorded_for": EARLIER_ID,
+    "campaign conversation.recorded_for": EARLIER_ID,
     "membership journey_completion.recorded_for": EARLIER_ID,
     "training completion.member_id": COUNTS,
     "training completion.merged_from": COUNTS,
@@ -163,6 +178,124 @@ NOT_ERASED = {
     "training training_member_departure.member_id": COUNTS,
 }
 """The columns in which the id stays after an erasure. `docs/security.md` sums them up."""
+
+COLUMNS_BY_REASON_TO_STAY = {
+    "it says who acted, or whom a log entry or a mail was about": (
+        *(f"{service} change_entry.who" for service in SERVICES),
+        "mail delivery.addressee_id",
+        "mail message.creator",
+        "mail message.ordered_by",
+        "mail shared_copy.person_id",
+        "membership access_log.member_id",
+        "membership access_log.who",
+        "membership audit_entry.member_id",
+        "membership audit_entry.who",
+        "membership ended_lapse.member_id",
+        "membership import_row.member_id",
+        "membership member.registered_by",
+        "membership member_call.who",
+        "membership member_import.who",
+        "membership membership_notice.member_id",
+        "membership prospect_ask.by",
+        "membership prospect_ask.who",
+        "membership sign_in_change.member_id",
+        "membership sign_in_change.who",
+        "membership unchecked_reading.who",
+    ),
+    "it is the record of merges, or remembers whose a row was": (
+        "campaign area_assignment.recorded_for",
+        "campaign attendance.recorded_for",
+        "campaign conversation.recorded_for",
+        "campaign former_member.into_id",
+        "campaign former_member.member_id",
+        "campaign signup.merged_from",
+        "campaign taken_record.recorded_for",
+        "mail merged_person.into_id",
+        "mail merged_person.member_id",
+        "membership journey_completion.recorded_for",
+        "membership member.merged_into",
+        "membership merge_details.into_id",
+        "metrics counted_role.holder_id",
+        "metrics metrics_merged_member.into_id",
+        "metrics metrics_merged_member.member_id",
+        "training completion.merged_from",
+        "training elected_office.holder_id",
+        "training enrolment.merged_from",
+        "training moved_record.member_id",
+        "training released_seat.member_id",
+        "training training_merged_member.into_id",
+        "training training_merged_member.member_id",
+    ),
+    "whoever reads it follows the merges": (
+        "campaign board_seat.member_id",
+        "campaign consultation_respondent.member_id",
+        "campaign joined_prospect.member_id",
+        "campaign leader_offer.member_id",
+        "membership member.invited_by",
+        "membership member.recruited_by",
+        "membership panel_drawn.member_id",
+        "membership prospect.invited_by",
+        "metrics counted_offer.member_id",
+    ),
+    "it describes the duplicate's own membership or details, which count again after the undo": (
+        "campaign imposed_address.member_id",
+        "campaign member_confirmation.member_id",
+        "campaign member_departure.member_id",
+        "campaign member_unit.member_id",
+        "membership different_members.first",
+        "membership different_members.second",
+        "membership journey_owed.member_id",
+        "membership member_name_word.member_id",
+        "membership past_membership.member_id",
+        "membership transfer.member_id",
+        "membership unsent_change.member_id",
+        "training known_member.member_id",
+        "training membership_end.member_id",
+        "training membership_start.member_id",
+        "training obligation.member_id",
+        "training training_member_departure.member_id",
+        "training training_transfer.member_id",
+    ),
+    "the duplicate keeps it, and the member who remains gets a copy": (
+        "mail choice.person_id",
+        "membership bounced_address.person_id",
+        "membership call_choice.person_id",
+        "membership likely_match.first",
+        "membership likely_match.second",
+        "membership opt_out.member_id",
+    ),
+    "it is a consent, which a mistaken merge must not give to somebody else": (
+        "membership contact_choice.member_id",
+        "membership union_consent.member_id",
+    ),
+    "it gives access, which a merge revokes for good": (
+        "access canvass_link.creator",
+        "access consultation_link.member_id",
+        "access invitation.member_id",
+        "access passkey.member_id",
+        "access person_session.member_id",
+        "campaign calendar_token.creator",
+        "membership address_request.member_id",
+    ),
+    "it follows the events about the roles that move": (
+        "access connection.owner_id",
+        "access known_role.member_id",
+        "access webhook.owner_id",
+    ),
+    "an erased member cannot be merged": (
+        "access erased_member.member_id",
+        "mail erased_member.member_id",
+    ),
+    "it is computed from rows that follow": (
+        "campaign participation.volunteer",
+        "membership journey.member_id",
+    ),
+}
+NOT_MERGED = {name: reason for reason, names in COLUMNS_BY_REASON_TO_STAY.items() for name in names}
+"""The columns that a merge does not move to the member who remains, and back when it is undone."""
+
+OWNER_COLUMNS = ("recorded_for", "merged_from", "holder_id")
+"""The names of the columns that remember whose a moved row was."""
 
 
 FILLERS: Mapping[type, object] = {
@@ -280,6 +413,67 @@ class Store:
             remaining = select(column).where(column == stored_as(column, person_id))
             return session.scalar(remaining) is None
 
+    def follows_merge(self, column: Column[Any]) -> bool:
+        def named(session: Session) -> set[object]:
+            session.flush()
+            ids = {str(stored) for stored in session.scalars(select(column))}
+            return {person for person in (MEMBER, TARGET) if str(person) in ids}
+
+        with self.naming(column, MEMBER) as session:
+            self._prepare_merge(session, column)
+            self._merge(session)
+            merged = named(session)
+            self._undo_merge(session)
+            return merged == {TARGET} and named(session) == {MEMBER}
+
+    def _prepare_merge(self, session: Session, column: Column[Any]) -> None:
+        """Make the row MEMBER's own, and give the fillers the values that a merge reads."""
+        table = column.table
+        if owners := [owner for owner in table.columns if owner.name in OWNER_COLUMNS]:
+            session.execute(update(table).values(dict.fromkeys(owners, MEMBER)))
+        if self.service == "training":
+            session.execute(update(Base.metadata.tables["enrolment"]).values(state="enrolled"))
+        if self.service == "membership":
+            members = Base.metadata.tables["member"]
+            session.execute(insert(members).values(row_of(members, id=TARGET)))
+            for member_id in (MEMBER, TARGET):
+                personal = VAULT.encrypt(personal_values({"name": f"Kim {member_id.hex[0]}"}))
+                former = {"status": "left", "departure_reason": "own_request", "merged_into": None}
+                whole = update(members).filter_by(id=member_id)
+                session.execute(whole.values(personal=personal, source="digital", **former))
+
+    def _merge(self, session: Session) -> None:
+        if self.service == "membership":
+            merge_members(session, VAULT, MEMBER, TARGET, lambda _: None)
+        else:
+            self._hear(session, "member_merged", revision=0)
+
+    def _undo_merge(self, session: Session) -> None:
+        if self.service == "membership":
+            void_merge(session, load_tree(session), VAULT, MEMBER, lambda _: None)
+        else:
+            self._hear(session, "merge_voided", revision=1)
+
+    def _hear(self, session: Session, name: str, revision: int) -> None:
+        data = MergeData(member_id=MEMBER, into_id=TARGET, revision=revision)
+        now = clock.rfc3339(clock.now())
+        events: list[Any] = [
+            erased(MEMBER)._replace(type=type_of("membership", name), time=now, data=data)
+        ]
+        match self.service:
+            case "access":
+                access_changes.revoke_sign_ins(session, events)
+            case "metrics":
+                leader_education.apply_merges(session, events)
+            case _:
+                self._handle(session, events)
+
+    def _handle(self, session: Session, events: list[Any]) -> None:
+        service_cls = service_class(self.service)
+        for handler in of_class(service_cls):
+            if handler.event_type == events[0].type:
+                getattr(service_cls(), handler.method)(session, events)
+
     def _erase(self, session: Session, person_id: UUID) -> None:
         events: list[Any] = [erased(person_id)._replace(time=clock.rfc3339(clock.now()))]
         match self.service:
@@ -294,10 +488,7 @@ class Store:
             case "membership":
                 erase_prospect(session, VAULT, session.get_one(Prospect, PROSPECT))
             case _:
-                service_cls = service_class(self.service)
-                for handler in of_class(service_cls):
-                    if handler.event_type == type_of("membership", "member_erased"):
-                        getattr(service_cls(), handler.method)(session, events)
+                self._handle(session, events)
 
 
 def person_in(column: Column[Any]) -> UUID:
@@ -324,6 +515,14 @@ def test_export_has_every_column_that_names_a_person(store: Store) -> None:
 def test_erasure_clears_every_column_that_names_a_person(store: Store) -> None:
     kept = {name for name, column in store.columns.items() if not store.is_erased(column)}
     assert kept == listed(store, NOT_ERASED)
+
+
+def test_merge_and_its_undo_move_every_column_that_names_a_member(store: Store) -> None:
+    columns = {
+        name: column for name, column in store.columns.items() if person_in(column) == MEMBER
+    }
+    staying = {name for name, column in columns.items() if not store.follows_merge(column)}
+    assert staying == listed(store, NOT_MERGED)
 
 
 def keys_in(value: object) -> Iterator[str]:

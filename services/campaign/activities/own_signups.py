@@ -139,11 +139,11 @@ def cancel_signup(
             "activity_over", "The activity is over. Ask its organiser to correct the participants."
         )
     with grouped_announcements(session):
-        cancelled = signups.cancel_signup(session, first, signup_id)
+        cancelled = signups.cancel_own_signup(session, first, signup_id)
         for activity in later:
             signup = _find_signup(session, activity, member.id)
             if signup is not None and (only_ids is None or signup.id in only_ids):
-                signups.cancel_signup(session, activity, signup.id)
+                signups.cancel_own_signup(session, activity, signup.id)
     return cancelled
 
 

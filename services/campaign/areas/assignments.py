@@ -10,9 +10,10 @@ another system's number for the person.
 
 from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
+from typing import Literal
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, func, select, update
+from sqlalchemy import ColumnElement, Uuid, func, literal, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid, recheck_after_pending_events
@@ -256,8 +257,8 @@ def expire_assignments(session: Session, now: datetime, limit: int) -> int:
     return len(assignments)
 
 
-def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
-    """Release the areas that the members hold. Expired assignments are left to the job."""
+def release_areas_of(session: Session, member_ids: Collection[UUID]) -> list[AreaAssignment]:
+    """Release and return the members' assignments. Expired ones are left to the job."""
     query = select(AreaAssignment).where(
         _assigned_to_condition(member_ids), AreaAssignment.ended_at.is_(None)
     )
@@ -265,13 +266,34 @@ def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
     now = clock.now()
     active = [assignment for assignment in assignments if assignment.is_active(now)]
     release_assignments(session, active, now)
+    return active
+
+
+def reopen_assignment(
+    session: Session, assignment_id: UUID
+) -> Literal["reopened", "expired", "taken"]:
+    """Undo a release, unless the area has since been assigned, deleted or given a new round."""
+    assignment = session.get(AreaAssignment, assignment_id)
+    if assignment is None or assignment.until <= clock.now():
+        return "expired"
+    area = session.get_one(Area, assignment.area_id, with_for_update=True, populate_existing=True)
+    later = select(AreaAssignment.id).where(
+        AreaAssignment.area_id == area.id,
+        AreaAssignment.ended_at.is_(None) | (AreaAssignment.ended_at > assignment.ended_at),
+    )
+    if area.round != assignment.round or session.scalar(later.limit(1)):
+        return "taken"
+    assignment.ended_at = None
+    assignment.end_reason = None
+    outbox.append(session, from_attributes(AreaAssigned, assignment, assignment_id=assignment.id))
+    return "reopened"
 
 
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
     """Release the members' areas, and remove the member ids from all area assignments."""
     release_areas_of(session, member_ids)
     of_members = update(AreaAssignment).where(_assigned_to_condition(member_ids))
-    session.execute(of_members.values(assignee=ERASED_ASSIGNEE))
+    session.execute(of_members.values(assignee=ERASED_ASSIGNEE, recorded_for=None))
 
 
 def _assigned_to_condition(member_ids: Collection[UUID]) -> ColumnElement[bool]:
@@ -281,4 +303,20 @@ def _assigned_to_condition(member_ids: Collection[UUID]) -> ColumnElement[bool]:
 def reassign_areas(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Give a duplicate's assignments to the member that it was merged into."""
     of_member = update(AreaAssignment).where(AreaAssignment.assignee == str(member_id))
-    session.execute(of_member.values(assignee=str(into_id)))
+    owner = func.coalesce(AreaAssignment.recorded_for, literal(member_id, Uuid))
+    session.execute(of_member.values(assignee=str(into_id), recorded_for=owner))
+
+
+def return_areas(
+    session: Session, own_ids: Collection[UUID], member_id: UUID, holder_id: UUID
+) -> list[UUID]:
+    """Give the member the assignments that were made for `own_ids`, and return their ids."""
+    query = select(AreaAssignment).where(
+        _assigned_to_condition([holder_id]), AreaAssignment.recorded_for.in_(own_ids)
+    )
+    assignments = session.scalars(query.order_by(AreaAssignment.id).with_for_update()).all()
+    for assignment in assignments:
+        assignment.assignee = str(member_id)
+        if assignment.recorded_for == member_id:
+            assignment.recorded_for = None
+    return [assignment.id for assignment in assignments]

@@ -28,6 +28,9 @@ class AreaAssigned(AssignmentEvent, subject="area/{area_id}"):
 
     The assignment expires at `until`, unless the area is released earlier. `round` numbers the
     passes through the area. `mode` is `visits` for reporting door by door, or `tally` for totals.
+
+    This event is published again, with the same `assignment_id`, if the volunteer's departure from
+    the party released the area, and is undone.
     """
 
     until: datetime

@@ -73,7 +73,7 @@ class AreaAssignment(Replayable):
 
     `assignee` is a `PersonReference` to the volunteer. `activity_id` is the door-knocking activity
     where the area was handed out. `campaign_id` is the campaign that the volunteer's reports count
-    towards.
+    towards. If a merge has moved the assignment, `recorded_for` is the member who got it.
     """
 
     __tablename__ = "area_assignment"
@@ -92,6 +92,7 @@ class AreaAssignment(Replayable):
     release_reason: Mapped[str | None] = mapped_column(String(20))
     activity_id: Mapped[UUID | None]
     campaign_id: Mapped[UUID | None]
+    recorded_for: Mapped[UUID | None]
 
     def is_active(self, now: datetime) -> bool:
         return self.ended_at is None and self.until > now

@@ -44,6 +44,8 @@ class Conversation(Replayable):
     void_reason: Mapped[str | None] = mapped_column(String(20))
     corrects: Mapped[UUID | None]
     logger_changed: Mapped[bool | None]
+    # The member who was named in the report, while they are merged into `logged_by`.
+    recorded_for: Mapped[UUID | None]
     area_id: Mapped[UUID | None]
     round: Mapped[int | None]
     door_report_id: Mapped[UUID | None]

@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import delete, update
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from services.campaign.conversations.models import UNNAMED, Conversation, Participation
@@ -52,7 +52,28 @@ def erase_volunteers(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def reassign_conversations(session: Session, member_id: UUID, into_id: UUID) -> None:
+    never_moved = update(Conversation).filter_by(logged_by=str(member_id), recorded_for=None)
+    session.execute(never_moved.values(recorded_for=member_id))
     _credit_reports_to(session, [member_id], str(into_id))
+
+
+def return_conversations(
+    session: Session, own_ids: Collection[UUID], member_id: UUID, holder_id: UUID
+) -> None:
+    """Credit the member with the reports that were made for `own_ids`, after an undone merge."""
+    query = select(Conversation).where(
+        Conversation.logged_by == str(holder_id), Conversation.recorded_for.in_(own_ids)
+    )
+    sums: Counter[tuple[UUID, str, str]] = Counter()
+    for report in session.scalars(query.order_by(Conversation.id).with_for_update()).all():
+        report.logged_by = str(member_id)
+        if report.recorded_for == member_id:
+            report.recorded_for = None
+        if report.campaign_id is not None and report.voided_at is None:
+            sums[report.campaign_id, report.unit, str(holder_id)] -= report.count
+            sums[report.campaign_id, report.unit, str(member_id)] += report.count
+    add_participation(session, sums)
+    session.execute(delete(Participation).filter_by(volunteer=str(holder_id), conversations=0))
 
 
 def _credit_reports_to(
@@ -62,6 +83,8 @@ def _credit_reports_to(
     # A member's own phone sends the member id as `logged_by`.
     references = [str(member_id) for member_id in member_ids]
     change = update(Conversation).values(logged_by=reference, logger_changed=True)
+    if reference is None:
+        change = change.values(recorded_for=None)
     session.execute(change.where(Conversation.logged_by.in_(references)))
     deleted = (
         delete(Participation)

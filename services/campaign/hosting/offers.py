@@ -8,7 +8,7 @@ An offer expires when the activity would begin, or at the end of its retention p
 earlier. A job then deletes it.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Annotated, Literal
@@ -63,7 +63,8 @@ class HostOffer(Base):
     leader_is_public: Mapped[bool]
     notice_version: Mapped[int | None]
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    answer: Mapped[Answer | None] = mapped_column(String(10))
+    # An offer that was waiting when the member left is "left", in case that is undone.
+    answer: Mapped[Answer | Literal["left"] | None] = mapped_column(String(10))
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
@@ -196,7 +197,13 @@ def _make_member_host(session: Session, tree: Tree, activity: Activity, offer: H
 
 
 def cancel_hosted_by(session: Session, member_ids: Collection[UUID]) -> None:
-    """Cancel the upcoming activities that these members host. Those who signed up are mailed.
+    """Cancel the upcoming activities that these members host. Those who signed up are mailed."""
+    for activity in lock_hosted_by(session, member_ids):
+        cancel_activity(session, activity, "no_leader")
+
+
+def lock_hosted_by(session: Session, member_ids: Collection[UUID]) -> Sequence[Activity]:
+    """Lock the upcoming activities that these members host.
 
     If the host has declined, an activity is upcoming only because an officer restored it without
     them, so it is left alone.
@@ -207,8 +214,7 @@ def cancel_hosted_by(session: Session, member_ids: Collection[UUID]) -> None:
         Activity.leader_answer != "declined",
         stage_conditions()["upcoming"],
     )
-    for activity in session.scalars(hosted.order_by(Activity.id).with_for_update()).all():
-        cancel_activity(session, activity, "no_leader")
+    return session.scalars(hosted.order_by(Activity.id).with_for_update()).all()
 
 
 def expire_offers(session: Session) -> None:

@@ -19,9 +19,9 @@ from services.campaign.activities.attendance_merges import erase_attendance
 from services.campaign.activities.boards import erase_seats
 from services.campaign.activities.edits.models import erase_leaders_in_edits
 from services.campaign.activities.leaders import release_leaders
-from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.models import Signup
 from services.campaign.annual_plans.calendars.tokens import revoke_and_replace_creator
-from services.campaign.areas.assignments import erase_assignees, release_areas_of
+from services.campaign.areas.assignments import erase_assignees
 from services.campaign.consultations.ballots import erase_respondents
 from services.campaign.conversations.volunteers import erase_volunteers
 from services.campaign.hosting.offers import HostOffer, cancel_hosted_by
@@ -31,14 +31,18 @@ from services.campaign.known_members import (
     store_membership_changes,
 )
 from services.campaign.member_merges import resolve_member_ids, store_erased, with_merged_ids
+from services.campaign.members.departures import (
+    make_departure_final,
+    release_duties,
+    restore_duties,
+)
 from services.campaign.members.event_data import MemberJoinedData
 from services.campaign.members.signups import (
     erase_signups,
-    make_cancellations_final,
     release_signups,
-    restore_signups,
     transfer_prospect_signups,
 )
+from services.campaign.members.taken_records import delete_taken
 
 
 def apply_membership_changes(
@@ -47,16 +51,16 @@ def apply_membership_changes(
     """Handle events about members joining and leaving the party.
 
     When a member leaves, their areas are released, and their sign-ups and the activities that they
-    host are cancelled. If the departure is later voided, only the sign-ups are restored. A member
+    host are cancelled. If the departure is later voided, all that is restored. A member
     who leaves and then joins again gets nothing back.
     """
     changes = store_membership_changes(session, events)
     if changes.left:
-        release_areas_and_activities(session, changes.left)
+        release_duties(session, changes.left)
     if changes.reinstated:
-        restore_signups(session, changes.reinstated)
+        restore_duties(session, changes.reinstated)
     if changes.rejoined:
-        make_cancellations_final(session, changes.rejoined)
+        make_departure_final(session, changes.rejoined)
     joins = [event.data for event in events if isinstance(event.data, MemberJoinedData)]
     links = [(join.prospect_id, join.member_id) for join in joins if join.prospect_id]
     if links:
@@ -115,23 +119,15 @@ def erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
     # A merge leaves consultations' respondents and board seats under the duplicate's id, and
-    # so do edits. These three need the duplicates' ids as well.
+    # so do edits. These need the duplicates' ids as well.
     ids_with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, ids_with_duplicates)
     erase_seats(session, ids_with_duplicates)
     erase_leaders_in_edits(session, ids_with_duplicates)
+    delete_taken(session, ids_with_duplicates)
     cancel_hosted_by(session, member_ids)
     release_leaders(session, member_ids)
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     revoke_and_replace_creator(session, member_ids, None)  # Their calendar subscriptions.
-
-
-def release_areas_and_activities(session: Session, member_ids: Collection[UUID]) -> None:
-    """Free members who have left from their areas, sign-ups, and activities to host or lead."""
-    release_areas_of(session, member_ids)
-    release_signups(session, member_ids)
-    cancel_hosted_by(session, member_ids)
-    release_leaders(session, member_ids, Activity.status != "held")
-    session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))

@@ -30,6 +30,7 @@ from services.campaign.activities.signups.seats import announce_release, fill_fr
 from services.campaign.known_members import has_left
 from services.campaign.member_merges import with_merged_ids
 from services.campaign.members.signups import ACTIVE_CONDITION, SEATED_CONDITION, reactivate_signups
+from services.campaign.members.taken_records import delete_taken, find_taken, note_taken
 
 
 def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
@@ -38,6 +39,10 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
     never_moved = update(Signup).where(Signup.member_id == member_id, Signup.merged_from.is_(None))
     session.execute(never_moved.values(merged_from=member_id))
     _cancel_double_signups(session, member_id, into_id)
+    # Voiding a departure of the surviving member must not restore what the duplicate's cancelled.
+    released = select(Signup.id).filter_by(member_id=member_id, cancelled_by_departure=True)
+    for signup_id in session.scalars(released).all():
+        note_taken(session, member_id, "merged_signup", signup_id)
     of_member = update(Signup).where(Signup.member_id == member_id)
     session.execute(of_member.values(member_id=into_id, cancelled_by_departure=False))
 
@@ -77,6 +82,11 @@ def return_signups(session: Session, member_id: UUID) -> None:
             activity = get_activity(session, activity_id, lock=True)
             signups = session.scalars(moved.where(Signup.activity_id == activity_id)).all()
             _return_at_activity(session, activity, signups, member_id)
+    released = [taken.record_id for taken in find_taken(session, [member_id], "merged_signup")]
+    session.execute(
+        update(Signup).where(Signup.id.in_(released)).values(cancelled_by_departure=True)
+    )
+    delete_taken(session, [member_id], "merged_signup")
 
 
 def _return_at_activity(
@@ -94,9 +104,15 @@ def _return_at_activity(
 
     # Whoever now lacks a sign-up may have had one that the merge cancelled, as Bo did.
     for person_id in sorted({member_id, *survivor_ids}):
-        if _has_active_signup(session, activity, person_id) or has_left(session, person_id):
+        if _has_active_signup(session, activity, person_id):
             continue
-        _restore_or_release(session, activity, person_id, borrowed_seats.get(person_id))
+        if has_left(session, person_id):
+            own = update(Signup).filter_by(activity_id=activity.id, member_id=person_id)
+            cancelled_by_merge = own.where(Signup.status_before_merge.is_not(None))
+            released = {"status_before_merge": None, "cancelled_by_departure": True}
+            session.execute(cancelled_by_merge.values(released))
+        else:
+            _restore_or_release(session, activity, person_id, borrowed_seats.get(person_id))
 
 
 def _has_active_signup(session: Session, activity: Activity, member_id: UUID) -> bool:

@@ -13,25 +13,29 @@ Anna's records back from Bo before it moves them to Cilla, and event 2 is ignore
 
 from uuid import UUID
 
-from sqlalchemy import update
 from sqlalchemy.orm import Session
 
+from infra.database import AdvisoryLock, advisory_lock
 from services.campaign.activities.attendance_merges import reassign_attendance, return_attendance
-from services.campaign.activities.leaders import reassign_leader
 from services.campaign.annual_plans.calendars.tokens import revoke_and_replace_creator
 from services.campaign.areas.assignments import reassign_areas
-from services.campaign.conversations.volunteers import reassign_conversations
-from services.campaign.hosting.offers import HostOffer
+from services.campaign.conversations.volunteers import reassign_conversations, return_conversations
 from services.campaign.known_members import has_left
 from services.campaign.member_merges import (
     lock_and_check_merge_outdated,
     resolve_member_ids,
     store_merge,
     void_merge,
+    with_merged_ids,
 )
-from services.campaign.members.changes import erase_records, release_areas_and_activities
+from services.campaign.members.changes import erase_records
+from services.campaign.members.departures import release_duties, restore_duties
+from services.campaign.members.merged_duties import (
+    reassign_duties,
+    return_duties,
+    take_over_departure,
+)
 from services.campaign.members.merged_signups import reassign_signups, return_signups
-from services.campaign.members.signups import release_signups, restore_signups
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
@@ -41,19 +45,15 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
     if revision > 0:
         # This may be event 3 of the example above, so first do the work of event 2. If the member
         # was never merged before, there are no records to return.
-        is_voided_now = void_merge(session, member_id, revision)
-        if is_voided_now:
-            _return_records(session, member_id)
+        _void_and_return_records(session, member_id, revision)
     store_merge(session, member_id, into_id, revision)
     move_to_survivor(session, member_id)
 
 
 def undo_merge(session: Session, member_id: UUID, into_id: UUID, revision: int) -> None:
-    """Undo a merge, and give the member their sign-ups and attendance back."""
-    is_voided_now = void_merge(session, member_id, revision)
-    if not is_voided_now:
+    """Undo a merge, and give the member their records back."""
+    if not _void_and_return_records(session, member_id, revision):
         return
-    _return_records(session, member_id)
     # This matters only if `into_id` is itself merged. Suppose that these events arrive:
     # 1. Anna is merged into Bo.
     # 2. Bo is merged into Anna. This arrives early, so the two merges form a loop. In a loop, the
@@ -62,14 +62,25 @@ def undo_merge(session: Session, member_id: UUID, into_id: UUID, revision: int) 
     move_to_survivor(session, into_id)
 
 
-def _return_records(session: Session, member_id: UUID) -> None:
+def _void_and_return_records(session: Session, member_id: UUID, revision: int) -> bool:
+    """Return False, and do nothing, if the undo is outdated."""
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    # If the surviving member has been erased, nobody else has the records.
+    holder_id = resolve_member_ids(session, [member_id])[member_id] or member_id
+    if not void_merge(session, member_id, revision):
+        return False
+    ids = (with_merged_ids(session, [member_id]), member_id, holder_id)
     return_attendance(session, member_id)
     return_signups(session, member_id)
-    if has_left(session, member_id):
-        release_signups(session, [member_id])
-    else:
-        # The merge cancelled the sign-ups if the surviving member had left.
-        restore_signups(session, [member_id])
+    return_conversations(session, *ids)
+    take_over_departure(session, *ids)
+    is_member = not has_left(session, member_id)
+    if is_member:
+        restore_duties(session, [member_id])  # They were released if the holder has left.
+    return_duties(session, *ids)
+    if not is_member:
+        release_duties(session, [member_id])
+    return True
 
 
 def move_to_survivor(session: Session, member_id: UUID) -> None:
@@ -86,11 +97,7 @@ def move_to_survivor(session: Session, member_id: UUID) -> None:
     reassign_attendance(session, member_id, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
-    reassign_leader(session, member_id, current_id)
-    # The duplicate may have agreed to be named publicly as a host. That consent is dropped, because
-    # the surviving member is another person if the merge is a mistake.
-    offers = update(HostOffer).filter_by(member_id=member_id)
-    session.execute(offers.values(member_id=current_id, leader_is_public=False))
+    reassign_duties(session, member_id, current_id)
     revoke_and_replace_creator(session, {member_id}, current_id)
     if has_left(session, current_id):
-        release_areas_and_activities(session, {current_id})
+        release_duties(session, {current_id})

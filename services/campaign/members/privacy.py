@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.export_sections import Section
 from infra.contracts.privacy import HistoryEntry
+from infra.domain.organisation.departures import NEVER
 from services.campaign.activities.attendance import Attendance, ProspectAttendance
 from services.campaign.activities.boards import BoardSeat
 from services.campaign.activities.leader_offers import LeaderOffer
@@ -102,7 +103,10 @@ SECTIONS = {
         MemberConfirmation.member_id,
     ),
     "imposed_addresses": Section(select(ImposedAddress.changed_at), ImposedAddress.member_id),
-    "latest_departure": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
+    "latest_departure": Section(
+        select(MemberDeparture.left_on).where(MemberDeparture.left_on > NEVER),
+        MemberDeparture.member_id,
+    ),
 }
 
 

@@ -9,6 +9,7 @@ module installs `_record_memberships`, which compares old and new values after e
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated, Any, Literal, Protocol
@@ -82,6 +83,9 @@ Effect = Literal[
 
 `member_renamed` and `unit_moved_out` are recorded by the code that makes those changes.
 """
+
+FEE_EFFECTS = ("fee_lowered", "fee_exempted", "exemption_ended")
+_MOVES_FEES = "moves_fees"
 
 KIND_OF_INVITATION_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 """The audit kind for an invitation to create a passkey, by the reason why it was sent."""
@@ -233,6 +237,18 @@ def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
     ]
 
 
+@contextmanager
+def without_fee_effects(session: Session) -> Iterator[None]:
+    """Record no change of a fee in the block, which only moves it between one person's records."""
+    session.flush()
+    session.info[_MOVES_FEES] = True
+    try:
+        yield
+        session.flush()
+    finally:
+        del session.info[_MOVES_FEES]
+
+
 @listens_for(WriteSession, "after_flush")
 def _record_memberships(session: Session, _context: object) -> None:
     """Record each changed membership, whichever route, file or job has changed it."""
@@ -241,6 +257,7 @@ def _record_memberships(session: Session, _context: object) -> None:
         for row in session.dirty
         if isinstance(row, Member) and row.status in ("member", "left")
         for effect, unit in _find_effects(row)
+        if effect not in FEE_EFFECTS or _MOVES_FEES not in session.info
     )
     record_effects(session, effects)
 

@@ -18,9 +18,12 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.contracts.call import Call
 from infra.contracts.privacy import (
     EXPORT_PERSON,
     GET_HISTORY,
+    LIST_NOT_RESTORED,
+    History,
     HistoryEntry,
     PersonRequest,
 )
@@ -355,6 +358,22 @@ class PrivacyEntrypoints(EntrypointsBase):
             ids += without_members(session, prospect_ids)
         return self._complete_history(tree, entries, ids)
 
+    @http("GET", "/members/<uuid:member_id>/not-restored", "history:read")
+    def list_not_restored(
+        self, tree: Tree, member: Member, headers: RequiredPurpose
+    ) -> HistoryResponse:
+        """List what a member lacks after an undone merge or departure. The reading is logged.
+
+        An entry's `kind` is `seat` for a course or an activity whose waiting list the member is on,
+        `area` for an area that has been handed out again, and `leader` for an activity that has got
+        another leader.
+        """
+        with self.database.transaction() as session:
+            if member.status != "member":
+                return HistoryResponse(entries=[], missing=[])
+            self._log_access(session, member.id, headers.purpose, "history")
+        return self._complete_history(tree, [], [member.id], LIST_NOT_RESTORED)
+
     @http("GET", "/prospects/<uuid:prospect_id>/history", "history:read")
     def get_prospect_history(
         self, tree: Tree, prospect: Annotated[Prospect, check_prospect], headers: RequiredPurpose
@@ -447,10 +466,14 @@ class PrivacyEntrypoints(EntrypointsBase):
         return {**sections, "unit_names": unit_names(self.unit_tree(session), sections)}
 
     def _complete_history(
-        self, tree: Tree, entries: list[HistoryEntry], ids: list[UUID]
+        self,
+        tree: Tree,
+        entries: list[HistoryEntry],
+        ids: list[UUID],
+        calls: Mapping[str, Call[PersonRequest, History]] = GET_HISTORY,
     ) -> HistoryResponse:
         """Add the other services' entries, and keep those in the caller's units, newest first."""
-        replies = self.rpc.ask_each(GET_HISTORY, PersonRequest(ids=ids))
+        replies = self.rpc.ask_each(calls, PersonRequest(ids=ids))
         entries = [*entries, *(entry for reply in replies.values() for entry in reply.entries)]
         shown = [
             entry for entry in entries if not entry.unit or self.caller.can_access(tree, entry.unit)
@@ -459,5 +482,5 @@ class PrivacyEntrypoints(EntrypointsBase):
         oldest_first = sorted(shown, key=lambda entry: first_day(entry.on))
         return HistoryResponse(
             entries=oldest_first[::-1],
-            missing=[name for name in GET_HISTORY if name not in replies],
+            missing=[name for name in calls if name not in replies],
         )

@@ -9,7 +9,7 @@ voids the member's events and publishes them again, and also tells the fee syste
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
 from uuid import UUID
@@ -19,9 +19,10 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Problem
+from infra.core.ids import new_id
 from infra.database import Updated
 from infra.events import outbox
-from infra.validation.fields import ChoiceField, check_distinct
+from infra.validation.fields import ChoiceField, NewId, check_distinct
 from services.membership.member_details.events import (
     DEPARTURE_REASONS,
     MemberLeft,
@@ -63,6 +64,7 @@ DepartingIds = Annotated[list[UUID], validate.Length(min=1, max=100), check_dist
 class DeparturesRequest:
     """Several members who left on the same day, for the same reason."""
 
+    id: NewId = field(default_factory=new_id)
     member_ids: DepartingIds
     left_on: date
     reason: Annotated[str, ChoiceField(*DEPARTURE_REASONS)]
@@ -70,7 +72,10 @@ class DeparturesRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DeparturesResponse:
+    """`ended_ids` were ended by this request, and `already_ended_ids` alike by an earlier one."""
+
     ended_ids: list[UUID]
+    already_ended_ids: list[UUID]
 
 
 def end_memberships(
@@ -82,18 +87,21 @@ def end_memberships(
     membership could be ended.
     """
     departure = DepartureRequest(left_on=request.left_on, reason=request.reason)
-    ended_ids = []
+    ended_ids: list[UUID] = []
+    already_ended_ids: list[UUID] = []
     refusals = []
     for member in members:
         try:
             with session.begin_nested():
-                end_membership(session, member, departure)
-            ended_ids.append(member.id)
+                if end_membership(session, member, departure).has_changed:
+                    member.departure_request_id = request.id
+            is_own = member.departure_request_id == request.id
+            (ended_ids if is_own else already_ended_ids).append(member.id)
         except Problem as refusal:
             refusals.append(refusal)
-    if not ended_ids:
+    if not ended_ids and not already_ended_ids:
         raise refusals[0]
-    return DeparturesResponse(ended_ids=ended_ids)
+    return DeparturesResponse(ended_ids=ended_ids, already_ended_ids=already_ended_ids)
 
 
 def end_membership(

@@ -67,10 +67,9 @@ from services.membership.register.address_check import AddressResponse, read_add
 from services.membership.register.address_retention import delete_old_addresses
 from services.membership.register.corrections import CorrectionRequest
 from services.membership.register.departure_undo import (
-    EndedResponse,
-    RestoredMemberResponse,
     VoidDepartureRequest,
     VoidDeparturesRequest,
+    VoidDeparturesResponse,
 )
 from services.membership.register.departures import (
     DepartureRequest,
@@ -80,6 +79,11 @@ from services.membership.register.departures import (
 from services.membership.register.joining_by_phone import JoinAfterCallRequest
 from services.membership.register.moves import TransferRequest
 from services.membership.register.new_memberships import check_joined_recently, join, join_all
+from services.membership.register.not_restored import (
+    RestoredMemberResponse,
+    describe_ended,
+    describe_restored,
+)
 from services.membership.register.rejoining import RejoinRequest
 from services.membership.register.updates import changes_personal_data, update_member
 
@@ -223,8 +227,7 @@ class RegisterEntrypoints(EntrypointsBase):
             refusals = departure_undo.void_departure(
                 session, tree, member, body.left_on, require_access
             )
-        ended = [EndedResponse(id=record_id, reason=why) for record_id, why in refusals.items()]
-        return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
+        return describe_restored(session, member, refusals)
 
     @http("POST", "/departures", "membership:write")
     def end_memberships(self, session: Session, body: DeparturesRequest) -> DeparturesResponse:
@@ -238,12 +241,16 @@ class RegisterEntrypoints(EntrypointsBase):
     @http("POST", "/departures/void", "membership:write")
     def void_departures(
         self, session: Session, tree: LockedTree, body: VoidDeparturesRequest
-    ) -> VoidDeparturesRequest:
+    ) -> VoidDeparturesResponse:
         """Undo several members' departures on one day: all of them, or none."""
         require_access = partial(self.caller.require_access, tree)
+        refusals: dict[UUID, str] = {}
         for member in self._lock_reachable_members(session, body.member_ids):
-            departure_undo.void_departure(session, tree, member, body.left_on, require_access)
-        return body
+            refusals |= departure_undo.void_departure(
+                session, tree, member, body.left_on, require_access
+            )
+        ended = describe_ended(session, refusals)
+        return from_attributes(VoidDeparturesResponse, body, not_restored=ended)
 
     def _lock_reachable_members(self, session: Session, ids: list[UUID]) -> list[Member]:
         return [
@@ -287,14 +294,15 @@ class RegisterEntrypoints(EntrypointsBase):
     @http("POST", "/members/<uuid:member_id>/transfer", "membership:write", in_stable_api=True)
     def transfer_member(
         self, session: Session, tree: LockedTree, member: Member, body: TransferRequest
-    ) -> MemberResponse:
+    ) -> RestoredMemberResponse:
         """Move a member to another unit. This does not count as joining or leaving the party.
 
-        To undo a transfer, move the member back with the same day.
+        To undo a transfer, move the member back with the same day. That reopens the roles which it
+        ended, except those in `not_restored`.
         """
         with guard_revision(member, body.revision):
-            moves.transfer_member(session, tree, member, body)
-        return describe_member(member)
+            moved = moves.transfer_member(session, tree, member, body)
+        return describe_restored(session, member, moved.refusals)
 
     @http("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
     def list_movers(

@@ -9,14 +9,13 @@ again, and also tells the fee system and the member.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
-from infra.database import Updated
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
@@ -41,6 +40,7 @@ from services.membership.register.published_history import (
 from services.membership.roles.endings import end_roles
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import check_may_change
+from services.membership.roles.member_changes import Refusals, resume_roles_left_behind
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,20 +51,30 @@ class TransferRequest(Revised):
     """The day of the transfer."""
 
 
+@dataclass(frozen=True)
+class Moved:
+    """The member, and the roles that a move back could not reopen."""
+
+    value: Member
+    has_changed: bool
+    refusals: Refusals = field(default_factory=dict)
+
+
 def transfer_member(
     session: Session, tree: Tree, member: Member, request: TransferRequest
-) -> Updated[Member]:
+) -> Moved:
     """Move a member to another unit.
 
     `has_changed` is False for a replayed request. A transfer does not count as joining or leaving
-    the party. The member keeps only the roles in the new unit and its ancestors.
+    the party. The member keeps only the roles in the new unit and its ancestors. A move back on
+    the same day undoes the transfer, and reopens the roles that it ended.
 
     The member must be locked.
     """
     unit = request.unit
     on = request.on
     if _is_transfer_replay(session, member, request) or _is_undo_replay(session, member, request):
-        return Updated(member, has_changed=False)
+        return Moved(member, has_changed=False)
     check_may_change(session, member)
     member.check_transfer(tree, unit, on)
     if find_unit_on(session, member, on) == unit:
@@ -79,7 +89,12 @@ def transfer_member(
     held_roles = lock_open_roles(session, member.id)
     left_behind = [held_role for held_role in held_roles if held_role.unit not in tree.path(unit)]
     end_roles(session, left_behind, on)
-    return Updated(member, has_changed=True)
+    for held_role in left_behind:
+        held_role.transferred_on = on
+    if not replaced:
+        return Moved(member, has_changed=True)
+    refusals = resume_roles_left_behind(session, tree, member.id, unit, [on])
+    return Moved(member, has_changed=True, refusals=refusals)
 
 
 def _is_transfer_replay(session: Session, member: Member, request: TransferRequest) -> bool:

@@ -21,6 +21,7 @@ from services.membership.member_details.formats import normalise_address
 from services.membership.member_details.identities import caller_unit
 from services.membership.member_details.identity_changes import update_identity_indexes
 from services.membership.member_details.member import (
+    NOTHING_PAID,
     Member,
     check_born_first,
     check_not_erased_or_merged,
@@ -46,6 +47,7 @@ from services.membership.register.addresses import (
     record_unsharing,
 )
 from services.membership.register.fee_system.changes import note_update
+from services.membership.register.merging.payments import store_lowered_fee, store_own_payments
 from services.membership.register.reverted_edits import revertible_edit
 from services.membership.register.single_sign_on import record_number_change
 from services.membership.roles.holders import check_may_change
@@ -80,8 +82,14 @@ def update_member(
     else:
         # The change was made in Samtal, so the fee system still has the old values. Remember them,
         # so that importing its next file does not bring them back.
+        paid_before = member.paid_until or NOTHING_PAID
         with note_update(session, vault, member), revertible_edit(session, vault, member):
             _update(session, member, changes, vault, cause, caller_unit())
+        if (member.paid_until or NOTHING_PAID) < paid_before:
+            store_lowered_fee(session, vault, member)
+        elif changes.paid_until:
+            paid_until = last_day(updated(member.paid_until, changes.paid_until))
+            store_own_payments(session, vault, {member.id: paid_until})
     return member
 
 

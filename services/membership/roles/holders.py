@@ -69,6 +69,17 @@ def check_may_change(
         person.require_recent_auth()
 
 
+def check_may_reopen(session: Session, held_role: HeldRole) -> None:
+    """Raise Forbidden for an officer's role to which the caller could not appoint the member."""
+    if held_role.role not in OFFICER_ROLES:
+        return
+    _check_may_appoint(session, [held_role.unit])
+    if person := context.current().person:
+        if person.member_id == held_role.member_id:
+            raise Forbidden("Nobody may appoint themselves. Ask a chair.", code="member_holds_role")
+        person.require_recent_auth()
+
+
 def _check_may_appoint(session: Session, role_units: Collection[str]) -> None:
     current = context.current()
     may_appoint = APPOINT_SCOPE in current.scopes and _covers(session, current.unit, role_units)

@@ -4,11 +4,11 @@ A change inside `correcting_role` is published as a correction: the role is void
 again with its new values. `record_roles` writes to the audit log.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import ColumnElement, delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Problem
@@ -19,7 +19,7 @@ from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.vault import Vault
 from services.membership.roles.corrections import correcting_role, flag_first_role
 from services.membership.roles.held_roles import lock_open_roles
-from services.membership.roles.holders import check_chair_remains
+from services.membership.roles.holders import check_chair_remains, check_may_reopen
 from services.membership.roles.models import HeldRole
 from services.membership.roles.positions import check_role_is_free, is_same_office
 from services.membership.roles.schemas import RoleResponse
@@ -37,14 +37,35 @@ def resume_roles(
     `home` is the code of the member's unit. Returns an error message, by id, for each role that
     could not be reopened, for example because somebody else has taken it over.
     """
+    return _resume(session, tree, member_id, home, HeldRole.departure_or_merge_on == left_on)
+
+
+def resume_roles_left_behind(
+    session: Session, tree: Tree, member_id: UUID, home: str, days: Collection[date]
+) -> Refusals:
+    """Reopen the roles in `home` and above it that the member's transfers on these days ended.
+
+    Whoever may move the member need not be allowed to appoint them, so each role is checked.
+    """
+    condition = HeldRole.transferred_on.in_(days) & HeldRole.unit.in_(tree.path(home))
+    return _resume(session, tree, member_id, home, condition, checks_caller=True)
+
+
+def _resume(
+    session: Session,
+    tree: Tree,
+    member_id: UUID,
+    home: str,
+    condition: ColumnElement[bool],
+    *,
+    checks_caller: bool = False,
+) -> Refusals:
     refusals = {}
-    query = select(HeldRole).where(
-        HeldRole.member_id == member_id,
-        HeldRole.departure_or_merge_on == left_on,
-        ~HeldRole.voided,
-    )
+    query = select(HeldRole).where(HeldRole.member_id == member_id, condition, ~HeldRole.voided)
     for held_role in session.scalars(query.order_by(HeldRole.id).with_for_update()).all():
         try:
+            if checks_caller:
+                check_may_reopen(session, held_role)
             _check_can_resume(session, tree, held_role, home)
         except Problem as problem:
             refusals[held_role.id] = problem.detail
@@ -52,6 +73,7 @@ def resume_roles(
             with correcting_role(session, held_role):
                 held_role.ended_on = None
                 held_role.departure_or_merge_on = None
+                held_role.transferred_on = None
             record_roles(session, "role_resumed", held_role)
     return refusals
 

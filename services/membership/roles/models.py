@@ -59,6 +59,8 @@ class HeldRole(Period, Replayable):
     `elected` is copied from the programme at the appointment, so that all the role's events agree.
     `term_changes` has the days of `RoleTermChanged` in ISO format, and `is_expiry_published` is
     true while the latest of them is an expiry.
+
+    `transferred_on` is the day of the member's transfer that ended the role, for undoing that.
     """
 
     __tablename__ = "held_role"
@@ -85,6 +87,7 @@ class HeldRole(Period, Replayable):
     revision: Mapped[int | None]
     is_start_known: Mapped[bool] = mapped_column(server_default=true())
     veteran: Mapped[bool | None]
+    transferred_on: Mapped[date | None]
 
     @classmethod
     def elected_condition(cls) -> ColumnElement[bool]:

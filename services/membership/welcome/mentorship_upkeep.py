@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import delete, func, or_, select
+from sqlalchemy import delete, or_, select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import Unit
@@ -43,10 +43,10 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     )
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         pair_condition = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
-        current_member_count = select(func.count()).where(pair_condition, Member.status == "member")
-        are_both_members = session.scalar(current_member_count) == 2
-        if not are_both_members:
+        former = session.scalar(select(Member).where(pair_condition, Member.status != "member"))
+        if former:
             refusals[mentorship.id] = "The other member has left."
+            _end_with_departure(session, mentorship, former)
         elif not session.get_one(Unit, mentorship.unit).open:
             refusals[mentorship.id] = "The mentorship's unit has closed."
         elif has_other_mentor(session, mentorship):
@@ -55,6 +55,16 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
             mentorship.departure_or_merge_on = None
             correct_mentorship_end(session, mentorship, ended_on=None)
     return refusals
+
+
+def _end_with_departure(session: Session, mentorship: Mentorship, former: Member) -> None:
+    """Let the mentorship end when the other member left, so that undoing that reopens it."""
+    if former.left_on is None or has_other_mentor(session, mentorship):
+        return
+    mentorship.departure_or_merge_on = former.left_on
+    ended_on = max(former.left_on, mentorship.started_on)
+    if ended_on != mentorship.ended_on:
+        correct_mentorship_end(session, mentorship, ended_on)
 
 
 def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:

@@ -31,6 +31,7 @@ from services.training.enrolments.queries import check_member_within, list_membe
 from services.training.enrolments.unreported import summarise_unreported
 from services.training.enrolments.upcoming import UpcomingSession, list_upcoming, nearest_seats
 from services.training.known_members import lock_and_follow_merges
+from services.training.members.restorations import make_release_final
 from services.training.obligations.member_state import member_states
 from services.training.obligations.offer_withdrawals import withdraw_offer
 
@@ -65,7 +66,9 @@ class EnrolmentEntrypoints(Service):
             unit = states[member_id].unit
             if unit is None or not self.caller.can_access(tree, unit):
                 raise unknown_member(f"member_ids.{index}")
-        enrolments = use_cases.enrol_members(session, course_session, members, states)
+        enrolments = use_cases.enrol_members(
+            session, course_session, members, states, body.member_ids
+        )
         return schemas.EnrolledResponse(
             items=[
                 from_attributes(schemas.EnrolmentResponse, enrolment) for enrolment in enrolments
@@ -120,6 +123,8 @@ class EnrolmentEntrypoints(Service):
         self._check_enroller(tree, course_session)
         check_member_within(session, tree, member_id, self.caller.unit)
         enrolment = use_cases.withdraw_enrolment(session, course_session, member_id)
+        if enrolment.owner_id == member_id:
+            make_release_final(session, enrolment)
         if body.mistake and enrolment.offer_id is not None:
             can_access = partial(self.caller.can_access, tree)
             withdraw_offer(session, can_access, enrolment.offer_id)

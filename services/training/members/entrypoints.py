@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.privacy import (
     FIND_SEATS,
     GET_HISTORY,
+    LIST_NOT_RESTORED,
     History,
     PersonRequest,
     Seats,
@@ -18,6 +19,7 @@ from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
 from services.training.members import changes, merges
 from services.training.members.privacy import SECTIONS, find_seats, history_of
+from services.training.members.restorations import list_not_restored
 from services.training.obligations import use_cases as obligations
 from services.training.obligations.elected_offices import store_offices
 from services.training.obligations.schemas import JoinedSourceData
@@ -37,6 +39,13 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
         """Find the members whose names the organisers of a course session may read."""
         with self.database.read_only() as session:
             return find_seats(session, body)
+
+    @internal_rpc(LIST_NOT_RESTORED["training"], "person:export")
+    def internal_list_not_restored(self, body: PersonRequest) -> History:
+        """List what a member has not got back after the undo of a merge or a departure."""
+        self.event_wait.wait_for("membership")
+        with self.database.read_only() as session:
+            return History(entries=list_not_restored(session, body.ids))
 
     @event_handler("membership", "member_joined")
     def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:

@@ -1,11 +1,12 @@
 """Gives a member their own training records back when a mistaken merge is undone.
 
 For example, Bo was merged into Anna, so Anna received his completions, offers, enrolments and
-elected offices. Each record remembers whose it was: a completion or an enrolment in `merged_from`,
-an offer in a `MovedRecord`, and an office in `holder_id`. `return_records` gives them back to Bo.
+elected offices. Each record remembers whose it was: an enrolment in `recorded_for`, a completion in
+`merged_from`, an offer in a `MovedRecord`, and an office in `holder_id`. `return_records` gives
+them back to Bo.
 
-If both were enrolled in the same course session, the merge kept only one of the two enrolments. It
-goes to the member who made it, and the other member must enrol again.
+If both were enrolled in the same course session, the merge set one enrolment aside. It gets a seat
+again if one is free, and otherwise waits ahead of those who enrolled later.
 """
 
 from collections.abc import Collection, Sequence
@@ -15,11 +16,11 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.merges import with_duplicates
-from infra.validation.schema import not_none
 from services.training.completions.voiding import restore_completions
 from services.training.courses.models import CourseSession
 from services.training.enrolments.events import publish_release
-from services.training.enrolments.models import Enrolment
+from services.training.enrolments.models import STATES, Enrolment
+from services.training.enrolments.use_cases import fill_free_seats
 from services.training.known_members import MergedMember, former_members
 from services.training.members.restorations import ReleasedSeat, restore_seats
 from services.training.obligations.elected_offices import ElectedOffice
@@ -38,7 +39,7 @@ def return_records(session: Session, duplicate_id: UUID, survivor_id: UUID) -> N
     _return_completions(session, ids_to_return, duplicate_id, survivor_id)
     _return_offers(session, ids_to_return, duplicate_id, survivor_id)
     for course_session in course_sessions:
-        _return_enrolment(session, course_session, ids_to_return, duplicate_id)
+        _return_enrolments(session, course_session, ids_to_return, duplicate_id, survivor_id)
     _return_released_seats(session, duplicate_id)
     offices = update(ElectedOffice).where(ElectedOffice.holder_id.in_(ids_to_return))
     session.execute(offices.values(member_id=duplicate_id))
@@ -48,7 +49,7 @@ def return_records(session: Session, duplicate_id: UUID, survivor_id: UUID) -> N
 def _lock_sessions_with_merged_enrolments(
     session: Session, member_ids: Collection[UUID]
 ) -> Sequence[CourseSession]:
-    affected = select(Enrolment.session_id).where(Enrolment.merged_from.in_(member_ids))
+    affected = select(Enrolment.session_id).where(Enrolment.recorded_for.in_(member_ids))
     query = select(CourseSession).where(CourseSession.id.in_(affected)).order_by(CourseSession.id)
     return session.scalars(query.with_for_update().execution_options(populate_existing=True)).all()
 
@@ -60,7 +61,9 @@ def _return_completions(
         Completion.member_id == survivor_id, Completion.merged_from.in_(ids_to_return)
     )
     for completion in session.scalars(moved).all():
-        _give_back(completion, duplicate_id)
+        completion.member_id = duplicate_id
+        if completion.merged_from == duplicate_id:
+            completion.merged_from = None
     session.flush()
     restore_completions(session, [duplicate_id, survivor_id])
 
@@ -73,30 +76,69 @@ def _return_offers(
     session.execute(offers.values(member_id=duplicate_id))
 
 
-def _return_enrolment(
+def _return_enrolments(
     session: Session,
     course_session: CourseSession,
     ids_to_return: Collection[UUID],
     duplicate_id: UUID,
+    survivor_id: UUID,
 ) -> None:
-    """Give Bo his enrolment in a locked course session, and announce that Anna has no seat."""
-    moved = select(Enrolment).where(
+    """Give Bo and Anna their own enrolments in a locked course session."""
+    ids = {*ids_to_return, *with_duplicates(session, MergedMember, [survivor_id])}
+    query = select(Enrolment).where(
         Enrolment.session_id == course_session.id,
-        Enrolment.merged_from.in_(ids_to_return),
-        Enrolment.member_id != duplicate_id,
+        Enrolment.member_id.in_(ids) | Enrolment.recorded_for.in_(ids),
     )
-    enrolment = session.scalar(moved)
-    if enrolment is None:
-        return
-    if enrolment.state == "enrolled":
-        publish_release(session, course_session, enrolment, not_none(enrolment.member_id))
-    _give_back(enrolment, duplicate_id)
+    enrolments = session.scalars(query.order_by(Enrolment.number)).all()
+    of_duplicate = [each for each in enrolments if each.owner_id in ids_to_return]
+    of_survivor = [each for each in enrolments if each not in of_duplicate]
+    borrowed = next((each for each in of_duplicate if each.member_id == survivor_id), None)
+
+    restored = _give_best(session, course_session, of_duplicate, duplicate_id)
+    if borrowed:
+        restored += _give_best(session, course_session, of_survivor, survivor_id)
+    elif own := [each for each in of_survivor if each.owner_id == survivor_id]:
+        held = [each for each in of_survivor if each.member_id and each not in own]
+        restored += _give_best(session, course_session, own + held, survivor_id)
+    if restored:
+        fill_free_seats(session, course_session, restored)
+    has_own_seat = any(each.state == "enrolled" for each in of_survivor)
+    if borrowed and borrowed.state == "enrolled" and borrowed not in restored and not has_own_seat:
+        publish_release(session, course_session, borrowed, survivor_id)
 
 
-def _give_back(record: Completion | Enrolment, owner_id: UUID) -> None:
-    record.member_id = owner_id
-    if record.merged_from == owner_id:
-        record.merged_from = None
+def _give_best(
+    session: Session, course_session: CourseSession, own: Sequence[Enrolment], member_id: UUID
+) -> list[Enrolment]:
+    """Give the member the best of their own enrolments. Return it if it now waits for a seat."""
+    if not own:
+        return []
+    best = min(own, key=_rank)
+    for other in own:
+        if other is not best:
+            other.set_aside()
+    session.flush()  # A member can have only one enrolment in a session.
+    best.give_to(member_id)
+    state, best.state_before_merge = best.state_before_merge, None
+    session.flush()
+    if state is None:
+        return []
+    if course_session.status != "planned":
+        best.state_at_cancellation = state
+    elif course_session.is_over:
+        best.state = state
+    elif former_members(session, [member_id]):
+        session.merge(ReleasedSeat(enrolment_id=best.id, member_id=member_id))
+    else:
+        best.state = "waiting"
+        return [best]
+    return []
+
+
+def _rank(enrolment: Enrolment) -> tuple[int, int, int]:
+    """Put first the enrolment that is in force, and then those that the merge has withdrawn."""
+    before = enrolment.state_before_merge or "withdrawn"
+    return STATES.index(enrolment.state), STATES.index(before), enrolment.number
 
 
 def _return_released_seats(session: Session, duplicate_id: UUID) -> None:

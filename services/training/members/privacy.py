@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.export_sections import Section
 from infra.contracts.privacy import HistoryEntry, Seats, SeatsRequest
+from infra.domain.organisation.departures import NEVER
 from infra.localisation import clock
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
@@ -63,7 +64,10 @@ SECTIONS = {
     "units": Section(select(MembershipStart.unit), MembershipStart.member_id),
     "transfers": Section(select(Transfer.moved_on, Transfer.to_unit), Transfer.member_id),
     "departures": Section(select(MembershipEnd.left_on), MembershipEnd.member_id),
-    "latest_departure": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
+    "latest_departure": Section(
+        select(MemberDeparture.left_on).where(MemberDeparture.left_on > NEVER),
+        MemberDeparture.member_id,
+    ),
 }
 
 

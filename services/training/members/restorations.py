@@ -6,8 +6,9 @@ from uuid import UUID
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.contracts.privacy import HistoryEntry
 from infra.database import Base, insert_ignore
-from services.training.courses.models import CourseSession
+from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import fill_free_seats
 from services.training.members.seats import release_seats
@@ -66,6 +67,27 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
                 enrolment.state = "waiting"
             fill_free_seats(session, course_session, restored)
     delete_released_seats(session, members)
+
+
+def list_not_restored(session: Session, members: Collection[UUID]) -> list[HistoryEntry]:
+    """List the upcoming course sessions in which the members wait for a seat."""
+    waiting = select(Enrolment.session_id).where(
+        Enrolment.member_id.in_(members), Enrolment.state == "waiting"
+    )
+    query = select(CourseSession, Course.title).join(Course, Course.id == CourseSession.course_id)
+    query = query.where(CourseSession.id.in_(waiting)).order_by(
+        CourseSession.starts_on, Course.title
+    )
+    return [
+        HistoryEntry(on=awaited.starts_on, kind="seat", title=title, about_id=awaited.id)
+        for awaited, title in session.execute(query)
+        if awaited.is_upcoming
+    ]
+
+
+def make_release_final(session: Session, enrolment: Enrolment) -> None:
+    """Keep an enrolment withdrawn even if the departure that first withdrew it is voided."""
+    session.execute(delete(ReleasedSeat).filter_by(enrolment_id=enrolment.id))
 
 
 def delete_released_seats(session: Session, members: Collection[UUID]) -> None:

@@ -19,6 +19,7 @@ from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.members.changes import apply_membership_changes, erase_members
 from services.campaign.members.merges import merge_members
+from services.campaign.members.not_restored import list_not_restored
 from tests.campaign.factories import areas as areas_factory
 from tests.campaign.factories.activities import NOW, attend, make_activity, sign_up
 from tests.campaign.factories.areas import find_assignment, in_transaction, make_area
@@ -185,3 +186,38 @@ def test_former_member_cannot_keep_or_receive_an_area(database: Database) -> Non
     with pytest.raises(Invalid) as refused:
         areas_factory.assign(database, area_id, assignee=str(ANNA))
     assert set(refused.value.errors) == {"assignee"}
+
+
+def test_undo_names_a_seat_that_was_given_away(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    deliver(session, LEFT, DEPARTURE_VOIDED)
+    [entry] = list_not_restored(session, [ANNA])
+    assert (entry.kind, entry.about_id) == ("seat", three_signups[0].activity_id)
+
+
+def test_leader_who_was_asked_meanwhile_stays_and_the_undo_says_so(session: Session) -> None:
+    activity = make_activity(session)
+    activity.leader_id = ANNA
+    deliver(session, LEFT)
+    activity.leader_id = BO
+    deliver(session, DEPARTURE_VOIDED)
+
+    assert activity.leader_id == BO
+    assert [entry.kind for entry in list_not_restored(session, [ANNA])] == ["leader"]
+
+
+@pytest.mark.frozen(now=areas_factory.NOW)
+def test_area_that_was_handed_out_again_stays_and_the_undo_says_so(database: Database) -> None:
+    area_id = make_area(database)
+    areas_factory.assign(database, area_id, assignee=str(ANNA))
+    in_transaction(database, lambda session: deliver(session, LEFT))
+    areas_factory.assign(database, area_id, assignee=str(BO))
+
+    with database.transaction() as session:
+        deliver(session, DEPARTURE_VOIDED)
+        assert [entry.kind for entry in list_not_restored(session, [ANNA])] == ["area"]
+
+    assignment = find_assignment(database, area_id)
+    assert assignment is not None
+    assert assignment.assignee == str(BO)

@@ -787,6 +787,7 @@ EXAMPLES = {
     ),
     "membership POST /departures": Example(
         lambda seeded: {
+            "id": str(uuid4()),
             "member_ids": [seeded.membership.member()],
             "left_on": str(TODAY),
             "reason": "unpaid",

@@ -25,7 +25,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitRequest, lock_tree
 from services.membership.register.departures import DepartureRequest, end_membership
-from services.membership.register.moves import TransferRequest, transfer_member
+from services.membership.register.moves import Moved, TransferRequest, transfer_member
 from services.membership.register.new_memberships import join, join_all
 from tests.membership.concurrency import locked
 from tests.support import people
@@ -123,7 +123,7 @@ def leave(
         )
 
 
-def transfer(database: Database, member_id: UUID, unit: str, on: date) -> Updated[Member]:
+def transfer(database: Database, member_id: UUID, unit: str, on: date) -> Moved:
     request = TransferRequest(unit=unit, on=on)
     with database.transaction() as session:
         return transfer_member(

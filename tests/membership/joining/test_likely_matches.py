@@ -32,7 +32,7 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.correspondence.weeks import count_people
 from services.membership.register.departures import DepartureRequest, end_membership
-from services.membership.register.fee_system.changes import blind_index_of, read_replaced
+from services.membership.register.fee_system.changes import read_replaced
 from services.membership.register.merging import comparison_log, duplicates, stored_pairs
 from services.membership.register.merging.duplicates import PairResponse, PairsQuery
 from services.membership.register.merging.merge_undo import void_merge
@@ -74,7 +74,7 @@ def pay(session: Session, vault: Vault, member: Member) -> None:
 def listed(session: Session, unit: str = "SE", **filters: Any) -> list[PairResponse]:
     query = PairsQuery(unit=unit, **filters)
     rows = duplicates.list_duplicates(session, lock_tree(session), query).items
-    return duplicates.describe_pairs(session, None, query, rows)
+    return duplicates.describe_pairs(session, None, rows)
 
 
 def expel(session: Session, member: Member) -> None:
@@ -349,8 +349,8 @@ def test_undone_match_restores_the_address_in_the_fee_system(
     personal = vault.decrypt(earlier.personal)
     assert personal["street"] == "Torget 1"
     assert personal["city"] is None
-    replaced = read_replaced(session, [earlier.id])[earlier.id]
-    assert blind_index_of(vault, earlier.id, "email", NEW_ADDRESS) in replaced["email"]
+    # The fee system was never sent the new address, so it has nothing to learn.
+    assert "email" not in read_replaced(session, [earlier.id]).get(earlier.id, {})
 
 
 def counted(session: Session) -> dict[tuple[str, str, date], int]:

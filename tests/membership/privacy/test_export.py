@@ -111,6 +111,7 @@ def test_export_omits_only_binary_and_listed_columns(database: Database, vault: 
     assert "digest" in [column.key for column in left_out]
     assert [column.key for column in left_out if not isinstance(column.type, LargeBinary)] == [
         "invited_by",
+        "departure_request_id",  # It only recognises a repeated request.
         "confirmed_for",  # It points to the payment, calls and roles, which are exported.
         "before_edits",  # It has hashes, and earlier values of exported columns.
     ]

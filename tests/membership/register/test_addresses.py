@@ -68,7 +68,7 @@ def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
         (UUID(change["member_id"]), change["is_imposed"])
         for change in published_address_changes(do)
     ]
-    assert changes == [(duplicate_id, True), (target_id, is_imposed)] * 2
+    assert changes == [(duplicate_id, False), (target_id, is_imposed)] * 2
 
 
 @pytest.mark.parametrize("cause", CAUSES)

@@ -12,6 +12,7 @@ from infra.localisation import clock
 from infra.security.caller import Person
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 
 TODAY = clock.today()
@@ -389,13 +390,18 @@ def test_several_departures_pass_over_a_refusal_and_are_undone_together(membersh
     ids = sorted(membership.post_member()["id"] for _ in range(2))
     too_new = membership.post_member(joined_on="2024-10-01")["id"]
     day = {"left_on": "2024-09-01"}
-    body = {"member_ids": [too_new, *ids], "reason": "unpaid", **day}
+    body = {"id": str(uuid4()), "member_ids": [too_new, *ids], "reason": "unpaid", **day}
 
     def statuses() -> list[str]:
         return [membership.get(f"/members/{member_id}")["status"] for member_id in [*ids, too_new]]
 
     for _ in range(2):
-        assert membership.post("/departures", body)[1] == {"ended_ids": ids}
+        assert membership.post("/departures", body)[1] == {
+            "ended_ids": ids,
+            "already_ended_ids": [],
+        }
+    by_somebody_else = membership.post("/departures", body | {"id": str(uuid4())})[1]
+    assert by_somebody_else == {"ended_ids": [], "already_ended_ids": ids}
     assert membership.post("/departures", body | {"member_ids": [too_new]})[0] == 422
     assert statuses() == ["left", "left", "member"]
 
@@ -435,3 +441,17 @@ def test_code_name_is_shown_again_only_after_a_recent_passkey(membership: Client
 
     assert pseudonymise(6).get("type") == "confirmation_needed"
     assert pseudonymise(0)["code_name"] == first["code_name"]
+
+
+def test_move_back_names_the_role_that_has_a_new_holder(membership: Client) -> None:
+    unit = unused_branch()
+    member, successor = (membership.post_member(unit=unit) for _ in range(2))
+    path, day = f"/members/{member['id']}/transfer", {"on": "2025-06-01"}
+    membership.appoint(member, unit, "welcome_officer")
+    membership.post(path, day | {"unit": "1281"})
+    role = {"member_id": successor["id"], "unit": unit, "role": "welcome_officer"}
+    assert membership.post("/roles", role | {"started_on": "2025-07-01"})[0] == 201
+
+    _, moved_back = membership.post(path, day | {"unit": unit})
+
+    assert [ended["role"] for ended in moved_back["not_restored"]] == ["welcome_officer"]

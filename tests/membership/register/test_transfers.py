@@ -14,6 +14,7 @@ from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.register.new_memberships import join
+from services.membership.roles.models import HeldRole
 from tests.membership.factories.members import (
     clear_published,
     join_request,
@@ -21,6 +22,7 @@ from tests.membership.factories.members import (
     published_events,
     transfer,
 )
+from tests.membership.factories.officers import acting_as, officer
 
 DAY = date(2024, 8, 1)
 
@@ -165,3 +167,18 @@ def test_departure_after_transfer_is_published_with_new_unit(
 def test_transferring_unknown_member_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound):
         transfer(database, Member(id=uuid4()).id, "0114", DAY)
+
+
+@pytest.mark.parametrize(("role", "is_reopened"), [("chair", True), ("registrar", False)])
+def test_move_back_reopens_an_officers_role_only_for_one_who_may_appoint(
+    database: Database, vault: Vault, role: str, is_reopened: bool
+) -> None:
+    treasurer = officer(database, vault, "treasurer", "1280")
+    transfer(database, treasurer, "0114", clock.today())
+
+    with acting_as(uuid4(), "SE", role, reach="SE"):
+        moved = transfer(database, treasurer, "1280", clock.today())
+
+    assert (not moved.refusals) == is_reopened
+    with database.read_only() as session:
+        assert (session.scalar(select(HeldRole.ended_on)) is None) == is_reopened

@@ -235,7 +235,15 @@ def test_dismissing_a_pair(trial, page, duplicate):
 @pytest.mark.action("screens/members/duplicates/compare:compareAndMerge:save")
 def test_merge(trial, page, duplicate):
     edit = page.get_by_role("dialog").get_by_role("radio", checked=False).click
-    trial("/members/duplicates", lambda: click(page, "Jämför"), "Slå ihop", edit)
+    remaining = {
+        "*.token_revocation": "What gives access is revoked for good, as the dialog says.",
+        "campaign.former_member": "The undone merge's revision outdates a late event.",
+        "*merged_member": "As in campaign.",
+        "mail.merged_person": "As in campaign.",
+    }
+    trial(
+        "/members/duplicates", lambda: click(page, "Jämför"), "Slå ihop", edit, remaining=remaining
+    )
 
 
 @pytest.mark.action(f"{PERSON}actions:unmerge:button")

@@ -3,6 +3,7 @@
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
 
 BRANCH = "2084"
@@ -48,9 +49,38 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
 
     assert statuses() == ["merged", "member"]
     page.get_by_role("button", name="Ångra").click()
-    expect(page.get_by_text("Kontrollera bådas avgifter och kursplatser")).to_be_visible()
+    expect(page.get_by_text("Posterna är uppdelade igen.")).to_be_visible()
     expect(page.get_by_role("rowheader")).to_have_count(1)
     assert statuses() == ["member", "member"]
+
+
+def test_member_page_lists_merges_and_a_refusal_leads_to_the_later_one(
+    page: Page, embedded: System
+) -> None:
+    unit = unused_branch()
+    kept, first, second = (
+        join(embedded, name=name, unit=unit, joined_on="2020-01-01", email=None)
+        for name in ("Anna Alm", "Bo Berg", "Cia Carlsson")
+    )
+    for duplicate in (first, second):
+        into = {"into": kept.removeprefix("/members/")}
+        assert embedded.call("POST", "membership", f"{duplicate}/merge", into).ok
+    sign_in(page, embedded, "registrar", unit)
+    page.goto(kept)
+
+    def separate(button: str) -> None:
+        page.get_by_role("button", name=button).click()
+        page.get_by_role("dialog").get_by_role("button", name="Dela upp igen").click()
+
+    separate("Dela upp igen: Bo Berg")
+    page.get_by_role("link", name="Öppna", exact=True).click()
+    separate("Dela upp igen")
+    expect(page.get_by_role("heading", name="Cia Carlsson")).to_be_visible()
+
+    page.goto(kept)
+    separate("Dela upp igen: Bo Berg")
+    expect(page.get_by_text("Posterna är uppdelade igen.")).to_be_visible()
+    expect(page.get_by_text("Sammanslagna poster")).to_have_count(0)
 
 
 def test_match_with_expelled_member_is_among_the_to_dos(page: Page, embedded: System) -> None:

@@ -28,6 +28,18 @@ function renderSentence(entry) {
   return html`<span class="prose">${capitalise(text)}</span>${isLargeRead ? tag(t("log.look_into"), "warning") : nothing}`;
 }
 
+/**
+ * A merge has an entry for each of its two records. They read the same while the records are merged.
+ * @type {(entry: Entry, other: Entry | undefined) => boolean}
+ */
+const isSameMerge = (entry, other) =>
+  entry.kind === "member_merged" &&
+  other?.kind === entry.kind &&
+  other.who === entry.who &&
+  other.unit === entry.unit &&
+  other.member_name === entry.member_name &&
+  Math.abs(Date.parse(other.at) - Date.parse(entry.at)) < 1000;
+
 /** @type {Screen} */
 export default function log({ unit }) {
   let isIncomplete = false;
@@ -37,7 +49,10 @@ export default function log({ unit }) {
       const purpose = storedText("purpose.change_log");
       const response = await get("/membership/audit", { query: { ...query, unit: unit.code }, purpose });
       isIncomplete = response.missing.length > 0 || (isIncomplete && Boolean(query.cursor));
-      return response;
+      // The audit log's entries tell of a merge and its undo, so their changes are left out.
+      const told = response.items.filter(({ operation }) => operation !== "merge_member" && operation !== "void_merge");
+      const items = told.filter((entry, index) => !isSameMerge(entry, told[index - 1]));
+      return { ...response, items };
     },
   );
   const back = { label: t("place.board"), href: buildUrl("/roles") };

@@ -54,6 +54,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> Cre
         activity_id=activity.id,
         number=next_signup_number(session, activity),
         member_id=member_id,
+        merged_from=None if member_id == request.member_id else request.member_id,
         prospect_id=request.prospect_id,
         remote=activity.mode == "remote" or bool(request.remote),
         public=False,
@@ -129,10 +130,24 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     The caller must have locked the activity.
     """
     signup = get_signup(session, activity, signup_id)
+    # If a merge or a departure has cancelled the sign-up, undoing that must not restore it.
+    signup.status_before_merge = None
+    signup.cancelled_by_departure = False
     if signup.status != "cancelled":
         activity.check_planned()
         release_seat(session, activity, signup)
         fill_free_seats(session, activity)
+    return signup
+
+
+def cancel_own_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
+    """Cancel the member's sign-up. If a merge has lent it to them, its undo restores it."""
+    status = get_signup(session, activity, signup_id).status
+    signup = cancel_signup(session, activity, signup_id)
+    if signup.merged_from and status != "cancelled":
+        own = update(Signup).filter_by(activity_id=activity.id, member_id=signup.member_id)
+        session.execute(own.filter_by(merged_from=None).values(status_before_merge=None))
+        signup.status_before_merge = status
     return signup
 
 

@@ -1,5 +1,9 @@
 """The order of the stages that import a chunk of rows, for a preview and for real alike."""
 
+from datetime import date
+from uuid import UUID
+
+from infra.validation.partial_dates import last_day, updated
 from services.membership.importing.findings import Rejected
 from services.membership.importing.rows.appointments import start_roles
 from services.membership.importing.rows.fees_only import match_payers
@@ -10,6 +14,7 @@ from services.membership.importing.rows.updates import compare_members, flush_re
 from services.membership.importing.rows.wishes import grant_exemption, store_wishes
 from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
 from services.membership.member_details.identities import lock_identities
+from services.membership.register.merging.payments import store_own_payments
 
 
 def import_rows(run: Run, rows: list[WorkingRow]) -> None:
@@ -22,6 +27,7 @@ def import_rows(run: Run, rows: list[WorkingRow]) -> None:
         check_newcomers(run, [row for row in accepted(rows) if not row.member_id], matches)
     retired_rows = [row for row in accepted(rows) if _is_retired(row)]
     rows = [row for row in rows if not _is_retired(row)]
+    paid_days = _paid_days(accepted(rows))
     compare_members(run, [row for row in accepted(rows) if row.member_id])
     _reject_repeats(run, accepted(rows))
 
@@ -34,12 +40,32 @@ def import_rows(run: Run, rows: list[WorkingRow]) -> None:
     for row in accepted(rows):
         grant_exemption(run, row)
     store_wishes(run, accepted(rows))
+    _store_payments(run, accepted(rows), paid_days)
     for row in retired_rows:
         import_retired_row(run, row)
 
 
 def _is_retired(row: WorkingRow) -> bool:
     return row.member_id is not None and row.member.status == "merged"
+
+
+def _paid_days(rows: list[WorkingRow]) -> dict[UUID, date]:
+    """Read the cells before those that would not extend the paid period are dropped."""
+    return {
+        row.member_id: last_day(updated(row.member.paid_until, row.values.paid_until))
+        for row in rows
+        if row.member_id and row.values.paid_until
+    }
+
+
+def _store_payments(run: Run, rows: list[WorkingRow], paid_days: dict[UUID, date]) -> None:
+    """Keep each payment with its record, also if a merged duplicate had paid for the period."""
+    payments = {
+        row.member.id: day
+        for row in rows
+        if (day := paid_days.get(row.member.id)) and day <= (row.member.paid_until or date.min)
+    }
+    store_own_payments(run.session, run.vault, payments)
 
 
 def _reject_repeats(run: Run, rows: list[WorkingRow]) -> None:

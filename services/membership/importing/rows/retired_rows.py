@@ -16,7 +16,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.name_words import fold_name
 from services.membership.register.fee_system.changes import read_replaced
-from services.membership.register.retired_payments import record_retired_payment
+from services.membership.register.merging.payments import record_retired_payment
 
 
 def import_retired_row(run: Run, row: WorkingRow) -> None:

@@ -17,7 +17,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.departure_undo import void_departure
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.fees.fee_lists import Fee, FoundFee
-from services.membership.register.retired_payments import record_retired_payment
+from services.membership.register.merging.payments import record_retired_payment
 from services.membership.register.updates import update_member
 
 

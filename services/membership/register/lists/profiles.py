@@ -7,6 +7,7 @@ to the access log of each person whose details it returns.
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from functools import partial
 from typing import Annotated
 from uuid import UUID
 
@@ -38,6 +39,7 @@ from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
 from services.membership.register.erasure_wait import planned_erasure_day
+from services.membership.register.merging.undoable_merges import UndoableMerge, list_undoable_merges
 from services.membership.roles.events import Role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship
@@ -100,6 +102,7 @@ class MemberProfile:
     `mail_opt_out_on` also needs `membership:contacts`. It is the last day on which somebody
     else recorded an opt-out from mail, and says nothing about the member's own choices.
     `erases_on` is the day on which an officer's waiting request erases the member.
+    `undoable_merges` needs the scopes of a merge, and has the one to undo first at the top.
     """
 
     id: UUID
@@ -128,6 +131,7 @@ class MemberProfile:
     personal: PersonalResponse | None
     sign_in_fields: list[str]
     """The details with which members sign in, whose change therefore cannot be undone."""
+    undoable_merges: list[UndoableMerge]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -158,6 +162,11 @@ def describe_member_profile(
         for held_role in _held_roles(view.session, member.id)
         if caller.can_access(tree, held_role.unit)
     ]
+    merges = []
+    if view.whole and "membership:write" in caller.scopes:
+        merges = list_undoable_merges(
+            view.session, vault, member.id, partial(caller.can_access, tree)
+        )
     return from_attributes(
         MemberProfile,
         member,
@@ -177,6 +186,7 @@ def describe_member_profile(
         to_call=_log_read_and_get_call_details(view, tree, caller, member),
         # The view is `whole` if the caller has the scope `membership:personal`.
         personal=details if view.whole else None,
+        undoable_merges=merges,
     )
 
 

@@ -35,6 +35,7 @@ from services.membership.register.merging.duplicates import PairsQuery, PairsRes
 from services.membership.register.merging.merges import MergeRequest
 from services.membership.register.merging.snapshots import delete_old_details
 from services.membership.register.merging.stored_pairs import DifferentRequest
+from services.membership.register.not_restored import RestoredMemberResponse, describe_restored
 
 COMPARISON_PURPOSE = "Looking for duplicates"
 
@@ -181,19 +182,19 @@ class MergingEntrypoints(EntrypointsBase):
         vault: Vault,
         member_id: UUID,
         body: merge_undo.VoidMergeRequest,
-    ) -> MemberResponse:
+    ) -> RestoredMemberResponse:
         """Undo a mistaken merge within 30 days. This needs the same permissions as a merge.
 
-        If the remaining record has taken part in several merges, undo the latest first. Afterwards,
-        check both people's fees and course seats, which are not always restored.
+        If the remaining record has taken part in several merges, undo the latest first. The refusal
+        has the `member_id` whose merge that is.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         require_access = partial(self.caller.require_access, tree)
-        member = merge_undo.void_merge(
+        undone = merge_undo.void_merge(
             session, tree, vault, member_id, require_access, are_different=body.are_different
-        ).value
-        return describe_member(member)
+        )
+        return describe_restored(session, undone.member, undone.refusals)
 
     @timer(interval=3600, eager=True)
     def delete_merge_details(self) -> bool:

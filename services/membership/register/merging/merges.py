@@ -22,6 +22,7 @@ from infra.programme.tree import Tree
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.linking import reassign_prospect
+from services.membership.member_details.audit_log import without_fee_effects
 from services.membership.member_details.bounces import merge_bounces
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.events import MemberMerged
@@ -37,7 +38,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import check_and_record_merge
 from services.membership.register.departures import end_roles_and_mentorships
 from services.membership.register.merging.merged_fields import filled_in_fields, move_details
-from services.membership.register.merging.snapshots import store_snapshot
+from services.membership.register.merging.snapshots import merge_ground, store_snapshot
 from services.membership.register.merging.stored_pairs import copy_matches
 from services.membership.register.notices import without_notice
 from services.membership.register.published_history import (
@@ -122,7 +123,8 @@ def merge_members(
     _publish_merge(session, duplicate, target)
     store_snapshot(session, vault, duplicate, target, rejoined_after)
     _record_sign_in_change(session, vault, duplicate, target)
-    move_details(session, vault, duplicate, target)
+    with without_fee_effects(session):
+        move_details(session, vault, duplicate, target)
     with publish_welcomes(session, duplicate, target):  # The moved calls may count as welcomes.
         for reassign in REASSIGN_FUNCTIONS:
             reassign(session, member_id, into_id)
@@ -133,7 +135,7 @@ def merge_members(
     if duplicate.confirmed_at is not None:
         # The target is confirmed as of now, and does not inherit the duplicate's `confirmed_at`.
         # With that earlier time, the person might answer an open consultation a second time.
-        confirm_member(session, target)
+        confirm_member(session, target, merge_ground(member_id))
     return Updated(duplicate, has_changed=True)
 
 

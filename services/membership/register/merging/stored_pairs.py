@@ -67,6 +67,21 @@ def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
         store_matches(session, into_id, {other: [match.reason] for other in others})
 
 
+def likely_ids(session: Session, member_id: UUID) -> list[UUID]:
+    query = select(LikelyMatch).where(_in_pair_condition(LikelyMatch, member_id))
+    ids = {other for match in session.scalars(query) for other in (match.first, match.second)}
+    return sorted(ids - {member_id})
+
+
+def delete_copied_matches(
+    session: Session, from_id: UUID, into_id: UUID, own_ids: Iterable[UUID]
+) -> None:
+    """Undo `copy_matches`. `own_ids` are the members whom the target resembled before."""
+    for other in set(likely_ids(session, from_id)) - {into_id, *own_ids}:
+        first, second = sorted((into_id, other))
+        session.execute(delete(LikelyMatch).filter_by(first=first, second=second))
+
+
 def erase_pairs(session: Session, member_id: UUID) -> None:
     session.execute(delete(LikelyMatch).where(_in_pair_condition(LikelyMatch, member_id)))
     # Erasure keeps an expelled member's blind index of name and date of birth, so that a return is

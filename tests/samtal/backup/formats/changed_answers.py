@@ -19,6 +19,10 @@ CHANGED: dict[int, dict[str, str]] = {
         "membership GET /fees items.revision": "it is a hash of columns that have changed",
         "membership GET /members*[ .]revision": "the same",
     },
+    2: {
+        "membership GET */export *latest_departure*": "somebody who has never left has none",
+        "membership GET /me/access-log *": "it lists only the latest reading for mail",
+    },
 }
 """Fields that are gone or have another value, each with the reason. They are not compared."""
 

@@ -53,6 +53,10 @@ LOGS = {
     "membership.sign_in_change": "It logs who has touched a member's details, to warn a chair.",
     "membership.opt_out": "It logs a member's choices. `mail.choice` has the one that applies.",
     "*unit_version": "It logs the units' versions. A new name leaves each day's parent as it was.",
+    "campaign.member_unit": "It logs the events about a membership. The latest revision applies.",
+    "training.membership_start": "As campaign's units of a member.",
+    "training.membership_end": "As campaign's units of a member.",
+    "training.training_transfer": "As campaign's units of a member.",
     "metrics.target_change": "It is the log of the targets.",
     "campaign.activity_edit": "It is the last day's log of edits, which only an undo reads.",
     "mail.mailbox": "Mail that has gone cannot be taken back.",
@@ -99,6 +103,8 @@ MARKED_AS_REMOVED = {
 DEFAULTS = dict.fromkeys(
     (
         "access.organisation where colour is #0d6b7a and without name and without logo",
+        "campaign.member_departure where left_on is 0001-01-01",
+        "training.training_member_departure where left_on is 0001-01-01",
         "mail.choice where wanted",
         "membership.call_choice without do_not_call",
         "membership.harassment_text without text",

@@ -68,6 +68,8 @@ class Case:
     """The routes whose failure the action ignores, and why it may."""
     new_lines: str = ""
     """Why the screen has new lines after the undo, for example because it shows a log."""
+    remaining: Mapping[str, str] = field(default_factory=dict)
+    """What else the undo leaves on purpose, and why, as in `left_out.AFTER_UNDO`."""
 
 
 @dataclass(frozen=True)
@@ -282,7 +284,7 @@ class Trial:
     def _expect_no_remains(self, screen_before: str, view: View) -> None:
         __tracebackhide__ = True
         changes = self._system.ask("changes", BEFORE_PRESS)
-        remains = stored_remains(changes, [*ALWAYS, *AFTER_UNDO])
+        remains = stored_remains(changes, [*ALWAYS, *AFTER_UNDO, *self._case.remaining])
         if not self._case.new_lines:
             remains += shown_remains(screen_before, self._user.read_screen())
         if remains:

@@ -21,6 +21,7 @@ import { button } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { loadStyles } from "../../../ui/render.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
+import { voidMerge } from "../person/undos.js";
 import { t } from "../texts/index.js";
 import { memberName, renderComparison } from "./details.js";
 
@@ -68,7 +69,7 @@ async function merge({ kept, dropped, rejoins }) {
   };
   await post("/membership/members/{member_id}/merge", { path, body });
   // The pair is listed again, since the user may only have kept the wrong record.
-  const undo = () => post("/membership/members/{member_id}/merge/void", { path, body: { are_different: false } });
+  const undo = () => voidMerge(dropped.id, kept.id, false);
   return { successMessage: t("duplicates.merged"), undo, undone: t("duplicates.separated") };
 }
 

@@ -9,12 +9,14 @@
 
 /** @import { Unit } from "../../../types.js" */
 import { download, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
 import { today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
 import { confirmAndMutate } from "../../../ui/mutation.js";
+import { describeUndo } from "../person/undos.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {{id: string, name: string}} Member */
@@ -64,13 +66,24 @@ export function renderDownloadChangesButton(unit, count, mayExportContactDetails
  */
 async function endMemberships(members, reason) {
   const left_on = today();
-  const body = { member_ids: members.map(({ id }) => id), left_on, reason };
-  const { ended_ids } = await post("/membership/departures", { body });
-  const sentences = [t("fees.end.done", { count: ended_ids.length })];
-  const refusedNames = members.flatMap(({ id, name }) => (ended_ids.includes(id) ? [] : name));
-  if (refusedNames.length) sentences.push(t("fees.end.refused", { names: refusedNames.join(", ") }));
-  const undo = () => post("/membership/departures/void", { body: { member_ids: ended_ids, left_on } });
-  return { successMessage: sentences.join(" "), undo };
+  const body = { id: newId(), member_ids: members.map(({ id }) => id), left_on, reason };
+  const { ended_ids, already_ended_ids } = await post("/membership/departures", { body });
+  /** @param {(id: string) => boolean} isNamed */
+  const namesOf = (isNamed) => members.flatMap(({ id, name }) => (isNamed(id) ? name : [])).join(", ");
+  const endedBefore = namesOf((id) => already_ended_ids.includes(id));
+  const refused = namesOf((id) => !ended_ids.includes(id) && !already_ended_ids.includes(id));
+  const sentences = [
+    ended_ids.length ? t("fees.end.done", { count: ended_ids.length }) : "",
+    endedBefore && t("fees.end.before", { names: endedBefore }),
+    refused && t("fees.end.refused", { names: refused }),
+  ];
+  const successMessage = sentences.filter(Boolean).join(" ");
+  if (!ended_ids.length) return { successMessage };
+  const undo = async () => {
+    const { not_restored } = await post("/membership/departures/void", { body: { member_ids: ended_ids, left_on } });
+    return describeUndo(t("action.undone"), not_restored, ended_ids);
+  };
+  return { successMessage, undo };
 }
 
 /**

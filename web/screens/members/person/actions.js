@@ -25,6 +25,7 @@ import { compareAndMerge } from "../duplicates/compare.js";
 import { t } from "../texts/index.js";
 import { PERSON_PURPOSES, personName } from "./layout.js";
 import { openCorrectionForm, openDepartureForm, openMoveForm, openRejoinForm } from "./membership.js";
+import { voidMerge } from "./undos.js";
 
 /** @typedef {"move" | "end" | "rejoin" | "correct" | "pseudonymise" | "merge" | "export" | "erase"} ActionName */
 
@@ -88,19 +89,17 @@ async function pickDuplicateAndMerge(member) {
 /**
  * Undoes a merge after a confirmation.
  *
- * @param {Member} member The record that was merged into another.
+ * @param {string} id The record that was merged away.
+ * @param {string} intoId
  */
-export function unmerge(member) {
+export function unmerge(id, intoId) {
   const question = {
     title: t("person.unmerge"),
     message: t("person.unmerge_consequence"),
     confirmLabel: t("person.unmerge"),
     isDestructive: false,
   };
-  return confirmAndMutate(question, async () => {
-    await post("/membership/members/{member_id}/merge/void", { path: { member_id: member.id }, body: {} });
-    return { successMessage: t("action.undone") };
-  });
+  return confirmAndMutate(question, () => voidMerge(id, intoId, true));
 }
 
 /**

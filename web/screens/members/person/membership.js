@@ -17,6 +17,7 @@ import { askForMove } from "./ask_for_move.js";
 import { heldRoleName } from "./cards.js";
 import { saveChanges, shownMember } from "./changes.js";
 import { personName, renderBanner } from "./layout.js";
+import { describeUndo } from "./undos.js";
 
 /** @typedef {Membership["MemberProfile"]} Member */
 
@@ -51,8 +52,11 @@ function sourceField(fields, value) {
 }
 
 /** @param {Member["held_roles"]} roles */
-const renderEndingRolesBanner = (roles) =>
-  roles.length ? renderBanner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") })) : nothing;
+function renderEndingRoles(roles) {
+  if (!roles.length) return nothing;
+  const ending = t("person.ending", { list: roles.map(heldRoleName).join(", ") });
+  return renderBanner("warning", `${ending} ${t("person.links_end")}`);
+}
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
 export async function openMoveForm(member, session) {
@@ -62,7 +66,7 @@ export async function openMoveForm(member, session) {
   const isWithinReach = newUnitAndAbove.includes(session.unit.code);
   if (!isWithinReach) return askForMove(member, newUnit);
   const shown = shownMember(member);
-  // The move ends the member's roles in all other units, and it then gets no undo.
+  // The move ends the member's roles in all other units.
   const endingRoles = () => currentRoles(shown.person).filter(({ unit }) => !newUnitAndAbove.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
@@ -71,20 +75,26 @@ export async function openMoveForm(member, session) {
     submitLabel: t("person.move"),
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), shown.person.moved_on ?? earliestDay(member.joined_on))}
-      ${renderEndingRolesBanner(endingRoles())} ${endingRoles().length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
+      ${renderEndingRoles(endingRoles())}`,
     save: async (values) => {
       const on = values.text("on");
-      await shown.send((revision) => send({ unit: newUnit.code, on, revision }));
-      const successMessage = t("person.moved", { unit: newUnit.name });
-      if (endingRoles().length) return { successMessage };
-      return { successMessage, undo: () => send({ unit: shown.person.unit, on, revision: shown.revision }) };
+      const moved = await shown.send((revision) => send({ unit: newUnit.code, on, revision }));
+      const undo = async () => {
+        const { not_restored } = await send({ unit: shown.person.unit, on, revision: shown.revision });
+        return describeUndo(t("action.undone"), not_restored);
+      };
+      // A move back on the same day is an undo too.
+      return { ...(await describeUndo(t("person.moved", { unit: newUnit.name }), moved.not_restored)), undo };
     },
   });
 }
 
-/** @type {(member: Member, left_on: string, revision: string) => Promise<Membership["RestoredMemberResponse"]>} */
-const voidDeparture = (member, left_on, revision) =>
-  post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
+/** @type {(member: Member, left_on: string, revision: string) => ReturnType<typeof describeUndo>} */
+async function voidDeparture(member, left_on, revision) {
+  const options = { path: pathOf(member), body: { left_on, revision } };
+  const { not_restored } = await post("/membership/members/{member_id}/leave/void", options);
+  return describeUndo(t("person.restored"), not_restored, [member.id]);
+}
 
 /** @param {Values} values */
 const readDeparture = (values) => ({ left_on: values.text("left_on"), reason: reasonIn(values) });
@@ -106,14 +116,15 @@ export function openDepartureForm(member) {
     title: t("person.end_of", { name: personName(member) }),
     submitLabel: t("person.end"),
     fields: (fields) => html`${reasonField(fields)} ${fields.input("left_on", t("person.left_on"), dayOptions)}
-      <p>${t("person.end_consequence")}</p>${renderEndingRolesBanner(currentRoles(shown.person))}`,
+      <p>${t("person.end_consequence")}</p>${renderEndingRoles(currentRoles(shown.person))}`,
     save: async (values) => {
       const departure = readDeparture(values);
-      await shown.send((revision) =>
+      const ended = await shown.send((revision) =>
         post("/membership/members/{member_id}/leave", { path: pathOf(member), body: { ...departure, revision } }),
       );
-      const undo = () => voidDeparture(member, departure.left_on, shown.revision);
-      return { successMessage: t("person.ended"), undo };
+      const leftOn = ended.left_on ?? departure.left_on;
+      const undo = () => voidDeparture(member, leftOn, shown.revision);
+      return { successMessage: t("person.ended", { day: formatDay(leftOn) }), undo };
     },
   });
 }
@@ -125,11 +136,7 @@ export function openDepartureForm(member) {
 export function restoreMembership(member, leftOn) {
   const message = t("person.restore_consequence", { name: personName(member), day: formatDay(leftOn) });
   const confirmLabel = t("person.restore");
-  const change = async () => {
-    const { not_restored } = await voidDeparture(member, leftOn, member.revision);
-    const count = not_restored.length;
-    return { successMessage: count ? t("person.restored_partly", { count }) : t("person.restored") };
-  };
+  const change = () => voidDeparture(member, leftOn, member.revision);
   return confirmAndMutate({ title: confirmLabel, message, confirmLabel, isDestructive: false }, change);
 }
 

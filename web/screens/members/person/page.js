@@ -20,7 +20,7 @@ import { get, post } from "../../../api/client.js";
 import { Vocabulary } from "../../../features/members/vocabulary.js";
 import { formatDay, today } from "../../../texts/formats.js";
 import { html, nothing } from "../../../ui/html.js";
-import { button, messagePage, page } from "../../../ui/layout.js";
+import { button, card, itemList, messagePage, page } from "../../../ui/layout.js";
 import { createResource, renderResource } from "../../../ui/resource.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { buildUrl } from "../../../ui/url.js";
@@ -125,12 +125,28 @@ function buildHeading(member, session) {
 }
 
 /**
+ * Lists the records that were merged into this one, for as long as they can be separated again.
+ *
+ * @param {Member} member
+ */
+function renderMergesCard(member) {
+  if (!member.undoable_merges.length) return nothing;
+  const entries = member.undoable_merges.map(({ id, name, merged_on, undoable_until }) => ({
+    title: name,
+    description: t("person.merged_on", { day: formatDay(merged_on), until: formatDay(undoable_until) }),
+    trailing: button(t("person.unmerge"), () => unmerge(id, member.id), { ariaContext: name }),
+  }));
+  return card({ title: t("person.merges") }, itemList(entries));
+}
+
+/**
  * @param {Member} member
  * @param {string[]} scopes
  */
 function renderMergedPage(member, scopes) {
   const link = button(t("person.open_member"), buildUrl(`/members/${member.merged_into}`), { variant: "primary" });
-  const unmergeButton = isRegistrar(scopes) ? button(t("person.unmerge"), () => unmerge(member)) : nothing;
+  const separate = () => unmerge(member.id, member.merged_into ?? "");
+  const unmergeButton = isRegistrar(scopes) ? button(t("person.unmerge"), separate) : nothing;
   return messagePage(t("person.merged"), t("person.merged_about"), html`${link}${unmergeButton}`);
 }
 
@@ -172,6 +188,7 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
       renderDetailsCard(member, vocabulary, scopes),
       renderHeldRolesCard(member, session, unit),
       renderCourses(),
+      renderMergesCard(member),
     ];
     return page(buildHeading(member, session), html`${banners}${renderPersonColumns(steps, cards, renderHistory())}`);
   }

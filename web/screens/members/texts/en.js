@@ -10,7 +10,7 @@ export default {
   "duplicates.birth_date": "Date of birth",
   "duplicates.compare": "Compare",
   "duplicates.consequence":
-    "{name} gets the other record's roles, courses, calls and interests, and the details that are missing. What is struck out is dropped. You can undo this for 30 days. Both e-mail addresses get a message.",
+    "{name} gets the other record's roles, courses, calls and interests, and the details that are missing. What is struck out is dropped. You can undo this on the member's page for 30 days, but the other record's passkeys and links stop working for good. Each record's e-mail address gets a message.",
   "duplicates.details": "Details",
   "duplicates.dismiss": "Not the same person",
   "duplicates.dismissed": "They are two people, and are no longer listed as duplicates.",
@@ -28,7 +28,7 @@ export default {
   "duplicates.member_number": "Member number",
   "duplicates.merge": "Merge",
   "duplicates.merged": "The records are merged.",
-  "duplicates.separated": "The records are separate again. Check both people's fees and course seats.",
+  "duplicates.separated": "The records are separate again.",
   "duplicates.name": "Name",
   "duplicates.none":
     "No possible duplicates. Members appear here if they share an identifying number, an e-mail address, a telephone, or both name and date of birth.",
@@ -54,6 +54,7 @@ export default {
   "fees.end.ask": { one: "End one membership?", other: "End {count} memberships?" },
   "fees.end.done": { one: "One membership has ended.", other: "{count} memberships have ended." },
   "fees.end.open": "End memberships",
+  "fees.end.before": "Already ended: {names}.",
   "fees.end.refused": "Not ended: {names}. Try on the person’s page, which says why.",
   "fees.end.submit": { one: "End the membership", other: "End {count} memberships" },
   "fees.exempt": "Owes no fee, for example as an honorary or life member",
@@ -562,7 +563,8 @@ export default {
   "person.move_to": "Move {name} to {unit}",
   "person.moved_on": "Day of the move",
   "person.ending": "These roles end: {list}.",
-  "person.move_ends": "Moving the member back does not restore them.",
+  "person.links_end":
+    "Links that the person has made in those roles, such as for door-knocking, stop working for good.",
   "person.moved": "The member has moved to {unit}.",
   "person.end": "End the membership",
   "person.about.end": "Own request, unpaid fee, death or expulsion",
@@ -575,8 +577,8 @@ export default {
     other: "{count} members will be told by mail that their membership has changed.",
   },
   "person.end_consequence":
-    "The person gets no more mailings, cannot sign in, and loses their roles. They are told by mail, except after a death or an old lapse. You can undo the ending.",
-  "person.ended": "The membership has ended.",
+    "The person gets no more mailings, cannot sign in, and loses their roles and seats. If they have an e-mail address they are told, except after a death or an old lapse. You can undo the ending, but an officer must then create a new passkey.",
+  "person.ended": "The membership has ended. The day of leaving is {day}.",
   "person.left.own_request": "Left {party.the} at their own request on {day}.",
   "person.left.unpaid": "The membership ended on {day}, because the fee was not paid.",
   "person.left.death": "Died on {day}.",
@@ -584,7 +586,7 @@ export default {
   "person.left.unknown": "The membership ended on {day}.",
   "person.restore": "Take back the ending",
   "person.restore_consequence":
-    "{name} is a member without a break, as if the membership had never ended on {day}. Roles that ended then are restored.",
+    "{name} is a member without a break, as if the membership had never ended on {day}. Roles, seats and areas come back, unless somebody else has got them.",
   "person.restored": "The membership applies again.",
   "person.confirm": "Confirm the member",
   "person.confirm_consequence":
@@ -609,7 +611,12 @@ export default {
   "person.remove_bounce_consequence":
     "Do this if you know that the address works. If mail keeps coming back, we stop again.",
   "person.bounce_removed": "The address gets mail again.",
-  "person.restored_partly": "The membership applies again. Roles or mentorships that could not be restored: {count}.",
+  "person.lost.role": "The role {title} could not be given back.",
+  "person.lost.mentorship": "A mentorship could not be resumed.",
+  "person.lost.seat": "On the waiting list for {title}.",
+  "person.lost.area": "The area {title} has been handed out again.",
+  "person.lost.leader": "No longer leads {title}.",
+  "person.lost.unknown": "Samtal could not find out whether a seat or an area has gone to somebody else.",
   "person.rejoin": "Register a return",
   "person.about.rejoin": "The person wants to be a member again",
   "person.rejoin_of": "{name} returns",
@@ -634,7 +641,9 @@ export default {
   "person.about.merge": "The person is in the register twice",
   "person.unmerge": "Separate again",
   "person.unmerge_consequence":
-    "The records become two members again. This works for 30 days after the merge. Afterwards, check both people's fees and course seats, because a payment or a seat may have to be entered again.",
+    "The records become two members again, each with its own details, payments, roles and seats. They are no longer listed as possible duplicates.",
+  "person.merges": "Merged records",
+  "person.merged_on": "Merged on {day}. Can be separated until {until}.",
   "person.export": "Export the person's data",
   "person.about.export": "Everything that is stored about them",
   "person.erase": "Erase the person",

@@ -10,7 +10,7 @@ export default {
   "duplicates.birth_date": "Födelsedatum",
   "duplicates.compare": "Jämför",
   "duplicates.consequence":
-    "{name} får den andra postens uppdrag, kurser, telefonsamtal och intressen, och de uppgifter som saknas. Det överstrukna försvinner. Du kan ångra i 30 dagar. Båda e-postadresserna får ett mejl.",
+    "{name} får den andra postens uppdrag, kurser, telefonsamtal och intressen, och de uppgifter som saknas. Det överstrukna försvinner. Du kan ångra på medlemmens sida i 30 dagar, men den andra postens nycklar och länkar slutar gälla för gott. Varje posts e-postadress får ett mejl.",
   "duplicates.details": "Uppgifter",
   "duplicates.dismiss": "Inte samma person",
   "duplicates.dismissed": "De är två personer, och visas inte längre som dubbletter.",
@@ -28,7 +28,7 @@ export default {
   "duplicates.member_number": "Medlemsnummer",
   "duplicates.merge": "Slå ihop",
   "duplicates.merged": "Posterna är sammanslagna.",
-  "duplicates.separated": "Posterna är uppdelade igen. Kontrollera bådas avgifter och kursplatser.",
+  "duplicates.separated": "Posterna är uppdelade igen.",
   "duplicates.name": "Namn",
   "duplicates.none":
     "Inga möjliga dubbletter. Här visas medlemmar med samma nummer, e-post eller telefon, eller samma namn och födelsedatum.",
@@ -57,6 +57,7 @@ export default {
   "fees.end.ask": { one: "Avsluta ett medlemskap?", other: "Avsluta {count} medlemskap?" },
   "fees.end.done": { one: "Ett medlemskap är avslutat.", other: "{count} medlemskap är avslutade." },
   "fees.end.open": "Avsluta medlemskap",
+  "fees.end.before": "Redan avslutade: {names}.",
   "fees.end.refused": "Inte avslutade: {names}. Försök på personens sida, som säger varför.",
   "fees.end.submit": { one: "Avsluta medlemskapet", other: "Avsluta {count} medlemskap" },
   "fees.exempt": "Avgiftsbefriad, till exempel som hedersmedlem eller ständig medlem",
@@ -571,7 +572,8 @@ export default {
   "person.move_to": "Flytta {name} till {unit}",
   "person.moved_on": "Flyttdag",
   "person.ending": "De här uppdragen avslutas: {list}.",
-  "person.move_ends": "Uppdragen kommer inte tillbaka om du flyttar tillbaka medlemmen.",
+  "person.links_end":
+    "Länkar som personen har skapat i de uppdragen, till exempel för dörrknackning, slutar gälla för gott.",
   "person.moved": "Medlemmen är flyttad till {unit}.",
   "person.end": "Avsluta medlemskapet",
   "person.about.end": "Utträde, obetald avgift, dödsfall eller uteslutning",
@@ -584,8 +586,8 @@ export default {
     other: "{count} medlemmar får ett mejl om att medlemskapet har ändrats.",
   },
   "person.end_consequence":
-    "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag. Hen får besked med mejl, utom vid dödsfall eller en sedan länge obetald avgift. Du kan ångra avslutet.",
-  "person.ended": "Medlemskapet är avslutat.",
+    "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag och platser. Den som har en e-postadress får besked, utom vid dödsfall eller en sedan länge obetald avgift. Du kan ångra avslutet, men en funktionär måste då skapa en ny nyckel.",
+  "person.ended": "Medlemskapet är avslutat. Utträdesdagen är {day}.",
   "person.left.own_request": "Lämnade {party.the} på egen begäran {day}.",
   "person.left.unpaid": "Medlemskapet upphörde {day}, eftersom avgiften inte betalades.",
   "person.left.death": "Avled {day}.",
@@ -593,7 +595,7 @@ export default {
   "person.left.unknown": "Medlemskapet upphörde {day}.",
   "person.restore": "Ta tillbaka avslutet",
   "person.restore_consequence":
-    "{name} blir medlem utan avbrott, som om avslutet {day} aldrig hade gjorts. Uppdrag som tog slut då kommer tillbaka.",
+    "{name} blir medlem utan avbrott, som om avslutet {day} aldrig hade gjorts. Uppdrag, platser och områden kommer tillbaka, om ingen annan har fått dem.",
   "person.restored": "Medlemskapet gäller igen.",
   "person.confirm": "Bekräfta medlemmen",
   "person.confirm_consequence":
@@ -618,7 +620,12 @@ export default {
   "person.remove_bounce_consequence":
     "Gör det om du vet att adressen fungerar. Om mejlen fortsätter komma tillbaka slutar vi igen.",
   "person.bounce_removed": "Adressen får mejl igen.",
-  "person.restored_partly": "Medlemskapet gäller igen, men {count} uppdrag eller mentorskap gick inte att återställa.",
+  "person.lost.role": "Uppdraget {title} gick inte att ge tillbaka.",
+  "person.lost.mentorship": "Ett mentorskap gick inte att återuppta.",
+  "person.lost.seat": "Står i kö till {title}.",
+  "person.lost.area": "Området {title} har delats ut igen.",
+  "person.lost.leader": "Leder inte längre {title}.",
+  "person.lost.unknown": "Samtal kunde inte ta reda på om en plats eller ett område har gått till någon annan.",
   "person.rejoin": "Registrera återinträde",
   "person.about.rejoin": "Personen vill bli medlem igen",
   "person.rejoin_of": "Återinträde för {name}",
@@ -643,7 +650,9 @@ export default {
   "person.about.merge": "Personen står två gånger i registret",
   "person.unmerge": "Dela upp igen",
   "person.unmerge_consequence":
-    "Posterna blir två medlemmar igen. Det går i 30 dagar efter sammanslagningen. Kontrollera sedan bådas avgifter och kursplatser, eftersom en betalning eller en plats kan behöva läggas in igen.",
+    "Posterna blir två medlemmar igen, var och en med sina egna uppgifter, betalningar, uppdrag och platser. De visas inte längre som möjliga dubbletter.",
+  "person.merges": "Sammanslagna poster",
+  "person.merged_on": "Sammanslagen {day}. Kan delas upp till och med {until}.",
   "person.export": "Lämna ut personens uppgifter",
   "person.about.export": "Ett registerutdrag med allt som är sparat",
   "person.erase": "Radera personen",

@@ -7,9 +7,9 @@ from typing import Any
 from marshmallow import validate
 
 from infra.core.errors import FaultyPart
-from infra.localisation.country.times_and_dates import hide_times_and_dates
 from infra.validation.faulty_parts import part_error
 from infra.validation.fields import Text
+from infra.validation.times_and_dates import hide_times_and_dates
 
 LONG_NUMBER = re.compile(r"\d(?:[ ()./\u2013-]{0,3}\d){5,}")
 

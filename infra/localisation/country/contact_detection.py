@@ -8,7 +8,7 @@ from phonenumbers import Leniency, PhoneNumberMatcher
 from infra.core.errors import FaultyPart
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
 from infra.localisation.country.phones import REGION
-from infra.localisation.country.times_and_dates import hide, hide_times_and_dates
+from infra.validation.times_and_dates import hide, hide_times_and_dates
 
 # Matching only one character before the @ keeps the search linear in long texts.
 EMAIL = re.compile(r"[^\s@]@[^\s@]+\.[^\s@]")

@@ -17,11 +17,11 @@ from infra.domain.mailed_codes import clean_address
 from infra.localisation.country.countries import COUNTRIES, HOME_COUNTRY
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
 from infra.localisation.country.phones import normalise_phone
-from infra.localisation.country.times_and_dates import hide_times_and_dates
 from infra.programme.current import PROGRAMME
 from infra.validation.faulty_parts import part_error
 from infra.validation.fields import ChoiceField, Text, check_distinct
 from infra.validation.text_fields import PatternText
+from infra.validation.times_and_dates import hide_times_and_dates
 from services.membership.member_details.postal_codes import normalise_postal_code
 from services.membership.member_details.vault import PersonalData
 

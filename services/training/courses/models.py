@@ -222,6 +222,6 @@ class CourseSession(Replayable):
 
 EARLIEST_FIRST = (
     CourseSession.starts_on,
-    cast(ColumnElement[datetime], CourseSession.order_in_day),
+    cast("ColumnElement[datetime]", CourseSession.order_in_day),
     CourseSession.id,
 )

@@ -21,6 +21,7 @@ from services.metrics.counting.queries import (
     day_sums,
 )
 from services.metrics.goals import lapses
+from services.metrics.goals.first_year import first_year
 from services.metrics.goals.pace import Pace, Period, pace_of_goal
 from services.metrics.goals.period_measures import count_members
 from services.metrics.goals.programme import Goal
@@ -52,6 +53,8 @@ class GoalJudge:
             return self._judge_survey(goal, unit, measures, targets, pace)
         if self._is_not_started(goal, unit, value, target, measures):
             return replace(pace, status="not_started", rate_needed=None)
+        if pace.status in ("met", "missed") and self._is_before_first_year:
+            return Pace("not_measured")
         if goal.counter == "conference" and pace.status == "behind" and self._awaits_conference:
             return Pace("too_early")
         # A goal must not look good only because nobody has ended the lapsed memberships, so it is
@@ -104,6 +107,11 @@ class GoalJudge:
             is_from_baseline = targets.target_origin(goal, unit) == "baseline"
             return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace
+
+    @cached_property
+    def _is_before_first_year(self) -> bool:
+        year = self.period.year
+        return year < self.period.day.year and year < first_year(self.session)
 
     @cached_property
     def _awaits_conference(self) -> bool:

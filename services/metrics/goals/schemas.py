@@ -87,7 +87,8 @@ class GoalResponse:
 
     It is `not_started` if the goal would have a target, but the unit has no members or result yet.
     In the year's first four weeks, `too_early` replaces `behind`. A count of zero is also
-    `too_early` while nothing is due. A survey goal is `not_measured` in a year without a wave. If
+    `too_early` while nothing is due. A survey goal is `not_measured` in a year without a wave,
+    and so is any goal in a year before the party began to use Samtal. If
     chance can explain its distance from the target, it is `no_clear_change` (the target is the
     baseline) or `too_close` (any other target). From the day on which a unit closes, all its
     goals are `closed`. Nobody is `behind` on the conference before it has been held.

@@ -8,10 +8,11 @@ from infra.service import http
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
+from services.metrics.goals.first_year import first_year
 from services.metrics.goals.pace import requested_period
 from services.metrics.reports import schemas
 from services.metrics.reports.annual_report import build_annual_report
-from services.metrics.reports.years import default_year, first_year
+from services.metrics.reports.years import default_year
 
 
 class ReportEntrypoints(WithLag):

@@ -9,17 +9,11 @@ from infra.programme.tree import Node, Tree
 from services.metrics.counting.commitments import fulfilled_on_day
 from services.metrics.counting.queries import year_sums
 from services.metrics.counting.unit_history import UnitHistory
+from services.metrics.goals.first_year import REPORTED_MEASURES
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.reports import schemas
-
-REPORTED_MEASURES = {
-    "conversations": "conversations.",
-    "activities": "activities.",
-    "courses": "courses.",
-}
-"""The work that units report themselves, with the prefix of each kind's measures."""
 
 
 def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:

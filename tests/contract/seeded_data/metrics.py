@@ -34,6 +34,13 @@ def _break_down(seeded: SeededData) -> Body:
     return {"by": "even", "fixed": [{"unit": seeded.home, "target": 5}], "preview": False}
 
 
+def _saved_target(seeded: SeededData) -> Body:
+    save = {"id": str(uuid4())}
+    goals = [{"key": "conversations", "local_target": uuid4().int % 10**9}]
+    seeded.metrics.write("PATCH", f"/targets/2033/{seeded.home}", save | {"goals": goals})
+    return save
+
+
 IN_PATHS: PathValues = {
     "key": lambda _: "conversations",
 }
@@ -59,6 +66,9 @@ EXAMPLES = {
             }
         },
         replay="harmless",
+    ),
+    "metrics POST /targets/{year}/{unit}/undo": Example(
+        _saved_target, path={"year": lambda _: 2033}, replay="harmless"
     ),
     "metrics GET /goals/{key}/waves": Example(
         path={"key": lambda _: "voice_matters"}, query={"unit": "SE"}

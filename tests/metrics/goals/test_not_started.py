@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.scoreboard import GoalReader
@@ -68,3 +69,19 @@ def test_first_chair_alone_starts_no_unit(metrics: Metrics, unit: str) -> None:
         increment(session, "1001", "members", EARLIER, 1)
 
     assert scoreboard(metrics, unit)["welcome_officers"].status == "not_started"
+
+
+@pytest.mark.parametrize("has_reported_work", [False, True])
+def test_year_before_the_installation_is_judged_only_if_work_is_reported_for_it(
+    metrics: Metrics, has_reported_work: bool
+) -> None:
+    today = clock.today()
+    last_year = date(today.year - 1, 3, 1)
+    with metrics.database.transaction() as session:
+        increment(session, "1001", "members", EARLIER, 30)
+        if has_reported_work:
+            increment(session, "1002", "conversations.door", last_year, 1)
+
+    statuses = {goal.status for goal in scoreboard(metrics, "SE", last_year.year, today).values()}
+
+    assert ("missed" in statuses) == has_reported_work

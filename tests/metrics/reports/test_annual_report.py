@@ -8,12 +8,12 @@ import pytest
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.metrics.counting.panel_answers import PanelCount
+from services.metrics.goals.first_year import first_year
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.annual_report import build_annual_report
 from services.metrics.reports.schemas import AnnualReport, AnnualReportGoal
-from services.metrics.reports.years import first_year
 from tests.metrics.factories import (
     ONCE,
     TODAY,

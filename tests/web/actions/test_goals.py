@@ -10,10 +10,13 @@ from tests.web.controls import click
 SCREENS = "screens/goals/"
 YEAR = today().year
 HISTORY = {"metrics.target_change": "The history of targets lists the edit too."}
+NEW_LINES = "The page has the history of targets, which lists the save and the undo."
 
 
 @pytest.mark.action(SCREENS + "targets/form:TargetForm:change")
 def test_targets(trial, page, embedded):
+    last_years = f"/targets/members_recruited/{YEAR - 1}/SE"
+    ok(embedded.call("PUT", "metrics", last_years, {"target": 400}))
     sign_in(page, embedded, unit="SE")
     target = page.get_by_label("Mål: Värvade medlemmar")
 
@@ -34,7 +37,7 @@ def test_baseline(trial, page, embedded):
         page.get_by_role("textbox", name="Utgångslägets källa").fill("Årsmötet")
 
     url = "/goals/targets?list=baselines"
-    trial(url, fill, "Spara", lambda: baseline.fill("60"), history=HISTORY)
+    trial(url, fill, "Spara", lambda: baseline.fill("60"), history=HISTORY, new_lines=NEW_LINES)
 
 
 @pytest.mark.action(SCREENS + "targets/breakdown:BreakdownEditor:change")
@@ -47,7 +50,14 @@ def test_breakdown(trial, page, embedded):
         page.get_by_role("textbox", name="Mål: Ronneby").fill("15")
 
     url = "/goals/targets?goal=members_recruited"
-    trial(url, lambda: click(page, "Fördela lika"), "Spara", edit, history=HISTORY)
+    trial(
+        url,
+        lambda: click(page, "Fördela lika"),
+        "Spara",
+        edit,
+        history=HISTORY,
+        new_lines=NEW_LINES,
+    )
 
 
 @pytest.mark.action(SCREENS + "annual_report/page:printReport:button")

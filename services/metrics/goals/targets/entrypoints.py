@@ -24,19 +24,22 @@ from services.metrics.goals.schemas import (
     GoalsQuery,
 )
 from services.metrics.goals.scoreboard import GoalReader
-from services.metrics.goals.targets import assigning, breakdown, queries
+from services.metrics.goals.targets import assigning, breakdown, queries, undoing
 from services.metrics.goals.targets.schemas import (
     BreakDownRequest,
     BreakDownResponse,
     ChangedGoals,
     ChangesQuery,
     HistoryResponse,
+    NewerSetting,
     PartsRequest,
     TargetRequest,
     TargetResponse,
     TargetsChange,
     TargetsResponse,
     TargetsStatus,
+    TargetUndoRequest,
+    TargetUndoResponse,
     WithdrawalQuery,
 )
 
@@ -69,8 +72,26 @@ class TargetEntrypoints(Service):
         )
         if changes_more_than_local_targets:
             self._check_access_to_parent(tree, unit)
-        assigning.change_targets(reader, unit, body, author=self._author())
+        with undoing.remember_replaced(session, undoing.Save(body.id, unit, year), [unit]):
+            assigning.change_targets(reader, unit, body, author=self._author())
         return ChangedGoals(keys=[change.key for change in body.goals])
+
+    @http("POST", "/targets/<int:year>/<unit>/undo", "metrics:targets", needs_recent_passkey=False)
+    def undo_target_change(
+        self, session: Session, tree: Tree, year: int, unit: str, body: TargetUndoRequest
+    ) -> TargetUndoResponse:
+        """Undo a change of a unit's targets and baselines, or of its child units' parts."""
+        save = undoing.Save(body.id, unit, _year_reader(session, tree, year).period.year)
+        for replaced in undoing.find_replaced(session, save):
+            if replaced.what != "local_target":
+                self._check_access_to_parent(tree, replaced.unit)
+        kept = undoing.undo_save(session, save, author=self._author())
+        return TargetUndoResponse(
+            kept=[
+                NewerSetting(goal=key.goal, unit=key.unit, name=tree.check_known(key.unit).name)
+                for key in kept
+            ]
+        )
 
     @http("PUT", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
     def set_target(
@@ -126,9 +147,10 @@ class TargetEntrypoints(Service):
     ) -> BreakDownResponse:
         """Change the targets of some of a unit's child units. If one is refused, none is stored."""
         goal = get_goal(key)
-        return breakdown.set_parts(
-            _year_reader(session, tree, year), goal, unit, body, author=self._author()
-        )
+        reader = _year_reader(session, tree, year)
+        save = undoing.Save(body.id, unit, year)
+        with undoing.remember_replaced(session, save, tree.children(unit)):
+            return breakdown.set_parts(reader, goal, unit, body, author=self._author())
 
     @http("GET", "/target-changes", "metrics:read")
     def list_target_changes(

@@ -3,12 +3,14 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
+from uuid import UUID
 
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
+from infra.core.ids import new_id
 from infra.programme.counters import Kind
-from infra.validation.fields import ChoiceField, QueryBool, QueryInt, UnitCode
+from infra.validation.fields import ChoiceField, NewId, QueryBool, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.metrics.goals.programme import GOALS
@@ -89,6 +91,8 @@ class PartsRequest:
     """
 
     parts: Annotated[list[PartChange], Length(max=MAX_PARTS)]
+    id: NewId = field(default_factory=new_id)
+    """An id of your choice, with which the change can be undone."""
     force: bool = False
 
 
@@ -133,8 +137,27 @@ class ChangedGoals:
 @dataclass(frozen=True, kw_only=True)
 class TargetsChange:
     goals: Annotated[list[GoalChange], Length(max=len(GOALS))]
+    id: NewId = field(default_factory=new_id)
+    """An id of your choice, with which the change can be undone."""
     force: bool = False
     """Allow targets even if the child units' targets then add up to more than their parent's."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetUndoRequest:
+    id: UUID
+    """The `id` that was sent with the change."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewerSetting(UnitResponse):
+    goal: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetUndoResponse:
+    kept: list[NewerSetting]
+    """The targets and baselines that have been changed again, and were therefore not put back."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,8 +3,8 @@
 /** @import { Values } from "../../../ui/fields.js" */
 /** @import { UnitAndYear } from "../../../features/goals/target_links.js" */
 /** @import { MutationResult } from "../../../ui/mutation.js" */
-import { patch } from "../../../api/client.js";
-import { isShare } from "../../../features/goals/goal_card.js";
+import { patch, post } from "../../../api/client.js";
+import { goalName, isShare } from "../../../features/goals/goal_card.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Metrics["ListedTarget"]} Target */
@@ -61,8 +61,7 @@ export function ownBaseline({ baseline: value, baseline_source: source }) {
 export const isStatedByProgramme = (goal) => goal.target_from === "programme" && goal.divisible;
 
 /**
- * Returns what a form changes in one goal, and the change that undoes it. The server refuses either if a value that it
- * sets has changed since `earlier`.
+ * Returns what a form changes in one goal. The server refuses it if a value that it sets has changed since `earlier`.
  * @param {Target} goal
  * @param {Values} values
  * @param {(values: Values, goal: Target) => Settings} readSettings
@@ -74,13 +73,24 @@ function describeChange(goal, values, readSettings, isFollowUp) {
   const { changes, earlier } = values.diff((version) => readSettings(version, goal));
   const isAdopted = "target" in entered && isStatedByProgramme(goal);
   if (isAdopted) earlier.target = null;
-  const undo = { key, ...earlier, earlier: entered };
-  if (isFollowUp) return { change: { key, ...changes }, undo };
+  if (isFollowUp) return { key, ...changes };
   // Saving a target that was carried over confirms it for this year, also if the number is the same.
   if (goal.carried_from || isAdopted) changes.target = entered.target;
   if (goal.local_carried_from) changes.local_target = entered.local_target;
   const stored = { target: assignedTarget(goal), local_target: goal.local_target, ...earlier };
-  return { change: { key, ...changes, earlier: stored }, undo };
+  return { key, ...changes, earlier: stored };
+}
+
+/**
+ * Undoes the save with this id, and names what somebody else has changed since.
+ * @param {UnitAndYear} unitAndYear
+ * @param {string} id
+ */
+export async function undoSave({ unit, year }, id) {
+  const { kept } = await post("/metrics/targets/{year}/{unit}/undo", { path: { unit, year }, body: { id } });
+  if (!kept.length) return;
+  const names = new Set(kept.map((setting) => (setting.unit === unit ? goalName(setting.goal) : setting.name)));
+  return { successMessage: t("targets.undone_except", { names: [...names].join(", ") }), isIncomplete: true };
 }
 
 /**
@@ -92,12 +102,7 @@ function describeChange(goal, values, readSettings, isFollowUp) {
  * @param {MutationResult} [first]
  */
 export async function saveGoals(path, goals, readSettings, values, first) {
-  const edits = goals.map((goal) => describeChange(goal, values, readSettings, Boolean(first)));
-  /** @param {"change" | "undo"} side */
-  const send = (side) => {
-    const body = { goals: edits.map((edit) => edit[side]), force: side === "undo" };
-    return patch("/metrics/targets/{year}/{unit}", { path, body });
-  };
-  await send("change");
-  return { successMessage: t("targets.saved"), undo: () => send("undo") };
+  const changes = goals.map((goal) => describeChange(goal, values, readSettings, Boolean(first)));
+  await patch("/metrics/targets/{year}/{unit}", { path, body: { id: values.id, goals: changes } });
+  return { successMessage: t("targets.saved"), undo: () => undoSave(path, values.id) };
 }

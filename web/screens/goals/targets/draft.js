@@ -13,7 +13,7 @@
 /** @import { MutationResult } from "../../../ui/mutation.js" */
 import { lookUp, patch } from "../../../api/client.js";
 import { t } from "../texts/index.js";
-import { MAX_TARGET } from "./changes.js";
+import { MAX_TARGET, undoSave } from "./changes.js";
 
 /**
  * The breakdown that the server has stored: the unit's `target` and its `children`.
@@ -94,17 +94,6 @@ export async function fetchProposal(path, { typed }, basis) {
 }
 
 /**
- * @param {Path} path
- * @param {Parts} wanted
- * @param {Parts} earlier The server refuses to replace a part that is no longer this.
- * @param {boolean} force Allows parts that add up to more than the target.
- */
-function sendParts(path, wanted, earlier, force) {
-  const parts = Object.entries(wanted).map(([unit, target = null]) => ({ unit, target, earlier: earlier[unit] }));
-  return patch(BREAKDOWN_ENDPOINT, { path, body: { parts, force } });
-}
-
-/**
  * Stores the parts that the officer has changed. The form's field "draft" must be valid.
  * @param {Path} path
  * @param {Child[]} children
@@ -117,17 +106,15 @@ export async function saveDraft(path, children, values, first) {
   const readParts = (version) =>
     Object.fromEntries(children.map((child) => [child.unit, targetOf(version.get("draft"), child)]));
   const shown = readParts(values);
-  const { changes, earlier } = values.diff(readParts);
+  const { changes } = values.diff(readParts);
   // A proposal is a choice of every part. Saving a part that was set for an earlier year confirms it for this year.
   const hasProposal = values.get("draft").proposal !== null;
   for (const { unit, carried_from } of first ? [] : children) {
     if (hasProposal || carried_from) changes[unit] = shown[unit];
   }
-  const stored = Object.fromEntries(children.map(({ unit, target }) => [unit, target]));
-  await sendParts(path, changes, first ? {} : stored, false);
-
-  // The server accepts a child that has closed down only while it has a part, so the undo cannot give one back.
-  for (const { unit, open } of children) if (!open && shown[unit] === null) delete earlier[unit];
-  // The earlier parts may add up to more than the target, if that has been lowered.
-  return { successMessage: t("targets.broken_down"), undo: () => sendParts(path, earlier, shown, true) };
+  // The server refuses to replace a part that is no longer `earlier`.
+  const stored = Object.fromEntries((first ? [] : children).map(({ unit, target }) => [unit, target]));
+  const parts = Object.entries(changes).map(([unit, target = null]) => ({ unit, target, earlier: stored[unit] }));
+  await patch(BREAKDOWN_ENDPOINT, { path, body: { id: values.id, parts } });
+  return { successMessage: t("targets.broken_down"), undo: () => undoSave(path, values.id) };
 }

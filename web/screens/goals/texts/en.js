@@ -209,6 +209,7 @@ export default {
   "targets.to_divide": "Target: {target}",
   "targets.too_large":
     "{goal}: the target of the unit above leaves at most {rest} for this unit. First lower another unit's part under “Divide”.",
+  "targets.undone_except": "The change is undone, except what somebody has changed since: {names}.",
   "targets.uneven":
     "The parts do not add up to the target. That also happens when the target changes or a unit moves. Divide again, or change them by hand.",
   "targets.unsaved": "Nothing changes until you save.",

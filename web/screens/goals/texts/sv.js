@@ -208,6 +208,7 @@ export default {
   "targets.to_divide": "Mål: {target}",
   "targets.too_large":
     "{goal}: målet för enheten ovanför räcker till högst {rest} här. Sänk först en annan enhets del under ”Fördela”.",
+  "targets.undone_except": "Ändringen är ångrad, utom det som någon har ändrat sedan dess: {names}.",
   "targets.uneven":
     "Delarna går inte jämnt upp med målet. Så blir det också om målet ändras eller en enhet flyttar. Fördela igen, eller ändra för hand.",
   "targets.unsaved": "Inget ändras förrän du sparar.",

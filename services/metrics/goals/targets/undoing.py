@@ -1,0 +1,171 @@
+"""Undoes a save of targets or baselines.
+
+Setting the earlier numbers again would not do, because a number that carried over from last year,
+or that was added up in a merge of units, would become this year's own. So a save keeps the rows
+that it replaces, and the undo puts those back.
+"""
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from datetime import datetime, timedelta
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Float, String, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, UtcDateTime
+from infra.localisation import clock
+from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.carry_over import latest_targets
+from services.metrics.goals.targets.models import Baseline, Target, TargetChange
+from services.metrics.goals.targets.use_cases import lock_targets
+
+KEPT_FOR = timedelta(days=30)
+"""Much longer than a page offers the undo."""
+
+
+class ReplacedSetting(Base):
+    """A target or baseline as it was before a save. `set_at` is None if there was none.
+
+    `saved_in` is the unit whose page was saved, and `new_set_at` identifies the row that the save
+    left, or is None if it left none.
+    """
+
+    __tablename__ = "replaced_setting"
+
+    save_id: Mapped[UUID] = mapped_column(primary_key=True)
+    saved_in: Mapped[str] = mapped_column(String(64), primary_key=True)
+    year: Mapped[int] = mapped_column(primary_key=True)
+    goal: Mapped[str] = mapped_column(String(60), primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    what: Mapped[str] = mapped_column(String(20), primary_key=True)
+    value: Mapped[float | None] = mapped_column(Float(53))
+    source: Mapped[str | None] = mapped_column(String(200))
+    set_by: Mapped[str | None] = mapped_column(String(200))
+    set_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    new_set_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    saved_at: Mapped[datetime] = mapped_column(UtcDateTime)
+
+
+class Save(NamedTuple):
+    """What identifies a save. An edit that follows an unanswered attempt is the same save."""
+
+    save_id: UUID
+    saved_in: str
+    year: int
+
+
+class Key(NamedTuple):
+    goal: str
+    unit: str
+    what: str
+
+
+class Setting(NamedTuple):
+    """The content of a target's or baseline's row. The defaults stand for no row."""
+
+    value: float | None = None
+    source: str | None = None
+    set_by: str | None = None
+    set_at: datetime | None = None
+
+
+@contextmanager
+def remember_replaced(session: Session, save: Save, units: Collection[str]) -> Iterator[None]:
+    """Keep the units' targets and baselines that the `with` block replaces."""
+    lock_targets(session)
+    now = clock.now()
+    session.execute(delete(ReplacedSetting).where(ReplacedSetting.saved_at < now - KEPT_FOR))
+    before = _read_settings(session, save.year, units)
+    yield
+    after = _read_settings(session, save.year, units)
+    kept = {_key_of(replaced): replaced for replaced in find_replaced(session, save)}
+    for key in before.keys() | after.keys():
+        earlier = before.get(key, Setting())
+        new = after.get(key, Setting())
+        if new != earlier:
+            replaced = kept.get(key) or ReplacedSetting(
+                **save._asdict(), **key._asdict(), **earlier._asdict(), saved_at=now
+            )
+            replaced.new_set_at = new.set_at
+            session.add(replaced)
+
+
+def find_replaced(session: Session, save: Save) -> list[ReplacedSetting]:
+    query = select(ReplacedSetting).filter_by(**save._asdict())
+    order = (ReplacedSetting.goal, ReplacedSetting.unit, ReplacedSetting.what)
+    return list(session.scalars(query.order_by(*order)))
+
+
+def undo_save(session: Session, save: Save, *, author: str) -> list[Key]:
+    """Put back what the save replaced. Return what has been changed since, and therefore stays."""
+    lock_targets(session)
+    replaced_settings = find_replaced(session, save)
+    stored = _read_settings(session, save.year, {replaced.unit for replaced in replaced_settings})
+    changed_since = []
+    for replaced in replaced_settings:
+        key = _key_of(replaced)
+        current = stored.get(key, Setting())
+        if current.set_at != replaced.new_set_at:
+            changed_since.append(key)
+        else:
+            _log(session, replaced, current, author)
+            _put_back(session, replaced)
+            session.delete(replaced)
+            note_changed(session, ALL_UNITS)
+    return changed_since
+
+
+def _key_of(replaced: ReplacedSetting) -> Key:
+    return Key(replaced.goal, replaced.unit, replaced.what)
+
+
+def _read_settings(session: Session, year: int, units: Collection[str]) -> dict[Key, Setting]:
+    settings = {}
+    for row in session.scalars(select(Target).where(Target.year == year, Target.unit.in_(units))):
+        key = Key(row.goal, row.unit, "local_target" if row.local else "target")
+        settings[key] = Setting(row.value, None, row.set_by, row.set_at)
+    for baseline in session.scalars(select(Baseline).where(Baseline.unit.in_(units))):
+        setting = Setting(baseline.value, baseline.source, baseline.set_by, baseline.set_at)
+        settings[Key(baseline.goal, baseline.unit, "baseline")] = setting
+    return settings
+
+
+def _put_back(session: Session, replaced: ReplacedSetting) -> None:
+    key: dict[str, object] = {"goal": replaced.goal, "unit": replaced.unit}
+    content = {"value": replaced.value, "set_by": replaced.set_by, "set_at": replaced.set_at}
+    model: type[Baseline | Target] = Target
+    if replaced.what == "baseline":
+        model = Baseline
+        content["source"] = replaced.source
+    else:
+        key |= {"year": replaced.year, "local": replaced.what == "local_target"}
+    if replaced.set_at is None:
+        session.execute(delete(model).filter_by(**key))
+    else:
+        session.merge(model(**key, **content))
+
+
+def _log(session: Session, replaced: ReplacedSetting, current: Setting, author: str) -> None:
+    """Add the undo to the history, with the number that applies after it."""
+    is_baseline = replaced.what == "baseline"
+    value = replaced.value
+    if replaced.set_at is None and not is_baseline and replaced.goal in GOALS:
+        goals = [GOALS[replaced.goal]]
+        carried = latest_targets(session, goals, [replaced.unit], replaced.year, only_earlier=True)
+        target = carried.get((replaced.goal, replaced.unit, replaced.what == "local_target"))
+        value = target.value if target else None
+    if (value, replaced.source) != (current.value, current.source):
+        change = TargetChange(
+            **_key_of(replaced)._asdict(),
+            year=None if is_baseline else replaced.year,
+            how="withdrawn" if value is None else "set",
+            previous=current.value,
+            value=value,
+            source=replaced.source,
+            changed_by=author,
+            changed_at=clock.now(),
+        )
+        session.add(change)

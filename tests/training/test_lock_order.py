@@ -63,7 +63,7 @@ def locked_tables() -> Iterator[list[str]]:
             ],
         ),
         ("enrol_self", [EmptyRequest()]),
-        ("withdraw_self", [EmptyRequest()]),
+        ("withdraw_self", [WithdrawEnrolmentRequest(mistake=True)]),
     ],
 )
 def test_route_locks_member_before_session(

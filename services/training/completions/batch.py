@@ -178,9 +178,7 @@ def lock_and_load_batch(
     """Lock the members, course sessions and obligations, in that order, and load the batch."""
     current_ids = lock_and_follow_merges(session, {request.member_id for request in requests})
     member_ids = set(current_ids.values())
-    locked = _lock_course_sessions(
-        session, {request.session_id for request in requests}, member_ids
-    )
+    locked = lock_course_sessions(session, {request.session_id for request in requests}, member_ids)
     courses = rows_by_id(session, Course, {course_session.course_id for course_session in locked})
     prerequisites = required_courses(session, courses)
     obligations_by_member = lock_obligations(session, member_ids)
@@ -202,7 +200,7 @@ def lock_and_load_batch(
     )
 
 
-def _lock_course_sessions(
+def lock_course_sessions(
     session: Session, session_ids: Collection[UUID], member_ids: Collection[UUID]
 ) -> Sequence[CourseSession]:
     """Lock these sessions, and the members' coming sessions, from which they may be withdrawn."""

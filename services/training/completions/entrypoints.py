@@ -17,6 +17,7 @@ from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import EmptyRequest
 from services.training.completions import queries, schemas, session_reports, use_cases, voiding
 from services.training.completions.introduction import (
     IntroductionRequest,
@@ -136,15 +137,14 @@ class CompletionEntrypoints(Service):
     )
     def report_session(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.SessionReport
-    ) -> schemas.CompletionIds:
+    ) -> schemas.ReportedSession:
         """Record who completed the course in a session, and enrol those who came without a seat.
 
-        The response leaves out the completions that are refused. If all are, so is the request.
+        The response names the completions that are refused. If all are, so is the request.
         """
         course_session = get_row(session, CourseSession, session_id)
         can_access = partial(self.caller.can_access, tree)
-        recorded = session_reports.report_session(session, can_access, course_session, body)
-        return schemas.CompletionIds(completion_ids=[completion.id for completion in recorded])
+        return session_reports.report_session(session, can_access, course_session, body)
 
     @http(
         "POST",
@@ -155,11 +155,27 @@ class CompletionEntrypoints(Service):
     )
     def void_completions(
         self, session: Session, tree: Tree, body: schemas.CompletionIds
-    ) -> schemas.CompletionIds:
-        """Void several course completions. If one is refused, none is voided."""
+    ) -> schemas.UndoneReport:
+        """Undo a session's report: void its completions, and put the enrolments back."""
         can_access = partial(self.caller.can_access, tree)
-        voiding.void_completions(session, can_access, body.completion_ids)
-        return body
+        unseated_ids = voiding.undo_report(session, can_access, body.completion_ids)
+        return schemas.UndoneReport(unseated_ids=unseated_ids)
+
+    @http(
+        "POST",
+        "/completions/<uuid:completion_id>/restore",
+        "training:write",
+        response=schemas.CompletionResponse,
+        handler_authorises=("completion_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def restore_completion(
+        self, session: Session, tree: Tree, completion_id: UUID, body: EmptyRequest
+    ) -> Completion:
+        """Undo the voiding of a course completion."""
+        can_access = partial(self.caller.can_access, tree)
+        return voiding.restore_completion(session, can_access, completion_id)
 
     @http("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:

@@ -30,8 +30,8 @@ class CourseCompleted(CompletionEvent, subject="session/{session_id}"):
 
     If a completion is voided, the member can complete the course again, even on the same day. The
     new completion has another `completion_id`, so do not deduplicate by member and course.
-    This event is published again, with the same `completion_id`, if a merge of two members voided
-    the completion and the merge is undone. A void is therefore not final: add 1 for each of these
+    This event is published again, with the same `completion_id`, if its void is undone, or the
+    merge of two members that voided it. A void is therefore not final: add 1 for each of these
     events, and subtract 1 for each `course_completion_voided`.
     """
 
@@ -42,8 +42,8 @@ class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
 
     This reverses the `course_completed` event with the same `completion_id` and `member_id`.
 
-    This event is published again, with the same `completion_id`, if an undone merge restores the
-    completion and it is voided once more.
+    This event is published again, with the same `completion_id`, if the completion is restored
+    and voided once more.
     """
 
 

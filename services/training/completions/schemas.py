@@ -50,3 +50,22 @@ class SessionReport:
 @dataclass(frozen=True, kw_only=True)
 class CompletionIds:
     completion_ids: Annotated[list[UUID], Length(1, MAX_MEMBERS), check_distinct]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Refusal:
+    """A member whose completion was refused, and the error code that says why."""
+
+    member_id: UUID
+    code: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportedSession(CompletionIds):
+    refusals: list[Refusal]
+
+
+@dataclass(frozen=True, kw_only=True)
+class UndoneReport:
+    unseated_ids: list[UUID]
+    """The members who lost a seat in a later session through the report, and cannot get it back."""

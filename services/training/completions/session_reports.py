@@ -5,10 +5,18 @@ from collections.abc import Sequence
 from sqlalchemy.orm import Session
 
 from infra.validation.schema import from_attributes
-from services.training.completions.schemas import SessionCompletionRequest, SessionReport
+from services.training.completions.batch import lock_course_sessions
+from services.training.completions.schemas import (
+    Refusal,
+    ReportedSession,
+    SessionCompletionRequest,
+    SessionReport,
+)
 from services.training.completions.use_cases import complete_courses
 from services.training.courses.models import CourseSession
+from services.training.enrolments.reversals import ChangeRecorder
 from services.training.enrolments.use_cases import enrol_members
+from services.training.known_members import lock_and_follow_merges
 from services.training.obligations.member_state import member_states
 from services.training.obligations.queries import UnitAccessCheck
 from services.training.obligations.records import Completion
@@ -19,12 +27,16 @@ def report_session(
     can_access: UnitAccessCheck,
     course_session: CourseSession,
     report: SessionReport,
-) -> list[Completion]:
-    """Record the completions that are allowed, and return them. Raises if none is."""
+) -> ReportedSession:
+    """Record the completions that are allowed, and name the others. Raises if none is allowed."""
     requests = [
         from_attributes(SessionCompletionRequest, completion, session_id=course_session.id)
         for completion in report.completions
     ]
+    current_ids = lock_and_follow_merges(session, {request.member_id for request in requests})
+    member_ids = set(current_ids.values())
+    affected = lock_course_sessions(session, [course_session.id], member_ids)
+    recorder = ChangeRecorder(session, affected, member_ids)
     outcomes = complete_courses(session, can_access, requests)
     recorded = [outcome.value for outcome in outcomes if outcome.value]
     if not recorded:
@@ -32,7 +44,15 @@ def report_session(
     new = [outcome.value for outcome in outcomes if outcome.value and outcome.created]
     if new:
         _enrol_own_members(session, can_access, course_session, new)
-    return recorded
+        recorder.store(new[0].id, "report")  # A report is undone as a whole.
+    return ReportedSession(
+        completion_ids=[completion.id for completion in recorded],
+        refusals=[
+            Refusal(member_id=request.member_id, code=outcome.problem.code)
+            for request, outcome in zip(requests, outcomes, strict=True)
+            if outcome.problem
+        ],
+    )
 
 
 def _enrol_own_members(

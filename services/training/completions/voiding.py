@@ -13,6 +13,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
+from infra.core.errors import Conflict
 from infra.database.change_log import record_each_change
 from infra.database.queries import get_row
 from infra.events import outbox
@@ -24,11 +25,13 @@ from services.training.completions.events import (
     CourseCompleted,
     CourseCompletionVoided,
 )
-from services.training.completions.queries import is_within_reach
+from services.training.completions.queries import get_completion, is_within_reach
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.queries import lock_sessions_of
+from services.training.enrolments.reversals import ChangeRecorder, reverse_changes
 from services.training.enrolments.use_cases import refresh_seats
 from services.training.known_members import lock_and_follow_merges
+from services.training.obligations.member_state import member_state
 from services.training.obligations.queries import UnitAccessCheck
 from services.training.obligations.records import Completion, valid_completions
 from services.training.obligations.use_cases import (
@@ -46,14 +49,65 @@ def void_completion(
 
     The call is idempotent.
     """
-    [completion] = void_completions(session, can_access, [completion_id])
+    [completion], voided = _lock_and_void(session, can_access, [completion_id])
+    if voided:
+        # Course sessions are locked before obligations, which `recompute_members` locks.
+        booked = lock_sessions_of(session, [completion.member_id])
+        recorder = ChangeRecorder(session, booked, [completion.member_id])
+        recompute_members(session, {completion.member_id: None})  # No event caused this.
+        _refresh(session, booked)
+        recorder.store(completion.id, "void")
     return completion
 
 
-def void_completions(
+def undo_report(
     session: Session, can_access: UnitAccessCheck, completion_ids: Sequence[UUID]
-) -> list[Completion]:
-    """Void several completions, or none if the caller may not void them all."""
+) -> list[UUID]:
+    """Void a report's completions, all or none, and reverse what the report did to enrolments.
+
+    Returns the members who do not get their seats in later sessions back.
+    """
+    completions, _ = _lock_and_void(session, can_access, completion_ids)
+    booked = lock_sessions_of(session, {completion.member_id for completion in completions})
+    unseated_ids = reverse_changes(session, booked, completions, "report")
+    _refresh(session, booked)
+    return unseated_ids
+
+
+def restore_completion(
+    session: Session, can_access: UnitAccessCheck, completion_id: UUID
+) -> Completion:
+    """Undo the voiding of a completion, and take back any seat that the voiding gave its member."""
+    completion = get_row(session, Completion, completion_id)
+    lock_and_follow_merges(session, [completion.member_id])
+    session.refresh(completion)
+    member_id = completion.member_id
+    _check_access(session, can_access, completion)
+    if completion.voided_at is None:
+        return completion
+    get_completion(session, can_access, completion_id)  # Raises if the member was erased.
+    locked = {row.id: row for row in lock_sessions_of(session, [member_id], completion.session_id)}
+    course_session = locked[completion.session_id]
+    course_session.check_planned()
+    if not course_session.always_open and completion.completed_on < course_session.starts_on:
+        raise Conflict("course_session_not_begun", "The session has moved. Record it anew.")
+    member = member_state(session, member_id)
+    if member.completion_ruling_out(course_session, completion.completed_on):
+        raise Conflict("course_completed", "The member has another completion of this course.")
+    completion.voided_at = None
+    completion.is_duplicate = False
+    session.flush()
+    _publish(session, CourseCompleted, completion)
+    booked = list(locked.values())
+    reverse_changes(session, booked, [completion], "void")
+    _refresh(session, booked)
+    return completion
+
+
+def _lock_and_void(
+    session: Session, can_access: UnitAccessCheck, completion_ids: Sequence[UUID]
+) -> tuple[list[Completion], list[Completion]]:
+    """Return the completions, and those of them that counted until now."""
     completions = [get_row(session, Completion, completion_id) for completion_id in completion_ids]
     lock_and_follow_merges(session, {completion.member_id for completion in completions})
     voided = []
@@ -64,23 +118,25 @@ def void_completions(
             if _void_one(session, can_access, completion):
                 voided.append(completion)
     record_each_change(session, {completion.id: completion.unit for completion in voided})
-    member_ids = {completion.member_id for completion in voided}
-    if member_ids:
-        # Course sessions are locked before obligations, which `recompute_members` locks.
-        booked = lock_sessions_of(session, member_ids)
-        recompute_members(session, causes=dict.fromkeys(member_ids))  # No event caused this.
-        # A waiting list passes over those who have completed the course, so a seat may be due now.
-        for booked_session in booked:
-            refresh_seats(session, booked_session)
-    return completions
+    return completions, voided
 
 
-def _void_one(session: Session, can_access: UnitAccessCheck, completion: Completion) -> bool:
-    """Void the completion of a locked member, and return whether it counted until now."""
+def _refresh(session: Session, course_sessions: Sequence[CourseSession]) -> None:
+    # A waiting list passes over those who have completed the course, so a seat may be due now.
+    for course_session in course_sessions:
+        refresh_seats(session, course_session)
+
+
+def _check_access(session: Session, can_access: UnitAccessCheck, completion: Completion) -> None:
     course_session = get_row(session, CourseSession, completion.session_id)
     is_own_member = is_within_reach(session, can_access, completion.member_id)
     if not may_record_in(can_access, course_session, is_own_member):
         raise no_access_to_session()
+
+
+def _void_one(session: Session, can_access: UnitAccessCheck, completion: Completion) -> bool:
+    """Void the completion of a locked member, and return whether it counted until now."""
+    _check_access(session, can_access, completion)
     # `is_duplicate` marks a completion that a merge voided, and that undoing the merge restores.
     # Clear it, because a completion that an officer has voided must stay void.
     completion.is_duplicate = False

@@ -160,10 +160,15 @@ class EnrolmentEntrypoints(Service):
         response=own_courses.OwnEnrolmentResponse,
         handler_authorises=("session_id",),
     )
-    def withdraw_self(self, session: Session, session_id: UUID, body: EmptyRequest) -> Enrolment:
+    def withdraw_self(
+        self, session: Session, session_id: UUID, body: schemas.WithdrawEnrolmentRequest
+    ) -> Enrolment:
         """Give up the signed-in member's seat, or leave the waiting list."""
         member_id = self.caller.require_person().member_id
-        return own_courses.withdraw_self(session, member_id, session_id)
+        enrolment = own_courses.withdraw_self(session, member_id, session_id)
+        if body.mistake and enrolment.offer_id is not None:
+            withdraw_offer(session, lambda unit: True, enrolment.offer_id)
+        return enrolment
 
     @http("GET", "/upcoming-sessions", "training:offer")
     def list_upcoming_sessions(

@@ -2,7 +2,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from uuid import UUID
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import NO_SUCH_MEMBER, NotFound, recheck_after_pending_events
@@ -11,9 +11,11 @@ from infra.database.queries import among_condition, equality_filters
 from infra.programme.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
+from services.training.courses.prerequisites import required_courses
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import EnrolmentsQuery, ListedEnrolment, MemberCourse
 from services.training.known_members import resolve_merged_ids, unit_of
+from services.training.obligations.member_state import member_states
 from services.training.obligations.records import Completion
 
 
@@ -30,11 +32,39 @@ def list_enrolments(
         Completion.voided_at.is_(None),
     )
     ids: dict[UUID | None, UUID] = dict(session.execute(completions).all())
+    obstacles = find_waiting_obstacles(session, course_session, rows.items)
     items = [
-        from_attributes(ListedEnrolment, enrolment, completion_id=ids.get(enrolment.member_id))
+        from_attributes(
+            ListedEnrolment,
+            enrolment,
+            completion_id=ids.get(enrolment.member_id),
+            passed_over=obstacles.get(enrolment),
+        )
         for enrolment in rows.items
     ]
     return Page(items, rows.next)
+
+
+def find_waiting_obstacles(
+    session: Session, course_session: CourseSession, enrolments: Iterable[Enrolment]
+) -> dict[Enrolment, str]:
+    """Return the waiting enrolments that a free seat passes over, each with its reason.
+
+    The member has completed the course in the year that the session ends, or lacks a required one.
+    """
+    waiting = {row: row.member_id for row in enrolments if row.state == "waiting" and row.member_id}
+    if not waiting:
+        return {}
+    states = member_states(session, list(waiting.values()))
+    required = required_courses(session, [course_session.course_id])[course_session.course_id]
+    obstacles = {}
+    for enrolment, member_id in waiting.items():
+        member = states[member_id]
+        if member.completion_ruling_out(course_session, course_session.last_day):
+            obstacles[enrolment] = "course_completed"
+        elif not member.completed_courses.issuperset(required):
+            obstacles[enrolment] = "prerequisite_missing"
+    return obstacles
 
 
 def count_participants(
@@ -77,12 +107,17 @@ def enrolments_of_members(
     return session.scalars(query.order_by(Enrolment.session_id, Enrolment.number)).all()
 
 
-def lock_sessions_of(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:
-    """Lock the course sessions in which these members were ever enrolled, in id order."""
+def lock_sessions_of(
+    session: Session, members: Collection[UUID], *other_ids: UUID
+) -> Sequence[CourseSession]:
+    """Lock the course sessions in which the members were ever enrolled, and others, in id order."""
     enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
+    condition: ColumnElement[bool] = CourseSession.id.in_(enrolled)
+    if other_ids:
+        condition |= CourseSession.id.in_(other_ids)
     query = (
         select(CourseSession)
-        .where(CourseSession.id.in_(enrolled))
+        .where(condition)
         .order_by(CourseSession.id)
         .execution_options(populate_existing=True)
     )

@@ -38,6 +38,8 @@ class ListedEnrolment(EnrolmentResponse):
 
     completion_id: UUID | None
     """The completion's id, if the member has completed the course in this session."""
+    passed_over: Annotated[str | None, ChoiceField("course_completed", "prerequisite_missing")]
+    """Why a free seat would not go to this waiting member, or null if nothing prevents it."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -112,8 +112,19 @@ def _completion(seeded: SeededData) -> Body:
     }
 
 
+def _report(seeded: SeededData) -> Body:
+    """The member has not enrolled, so the report enrols them."""
+    return {"completions": [_completion(seeded) | {"member_id": seeded.membership.known_member()}]}
+
+
 def _completions(seeded: SeededData) -> Body:
     return {"items": [{**_completion(seeded), "session_id": seeded.training.session_id}]}
+
+
+def _voided_completion(seeded: SeededData) -> str:
+    completion_id = seeded.training.completion()
+    seeded.training.write("POST", f"/completions/{completion_id}/void", {})
+    return completion_id
 
 
 IN_PATHS: PathValues = {
@@ -125,6 +136,9 @@ IN_PATHS: PathValues = {
 EXAMPLES = {
     "training POST /completions/batch": Example(_completions, replay="harmless"),
     "training POST /completions/{completion_id}/void": Example(empty, replay="harmless"),
+    "training POST /completions/{completion_id}/restore": Example(
+        empty, path={"completion_id": _voided_completion}, replay="harmless"
+    ),
     "training POST /completions/void": Example(
         lambda seeded: {"completion_ids": [seeded.training.completion()]}, replay="harmless"
     ),
@@ -150,7 +164,7 @@ EXAMPLES = {
         replay="harmless",
     ),
     "training POST /me/enrolments/{session_id}/withdraw": Example(
-        empty,
+        lambda _: {"mistake": True},
         path={
             "session_id": lambda seeded: seeded.training.own_session(
                 seeded.training.upcoming_session(unit="1281")
@@ -213,9 +227,7 @@ EXAMPLES = {
         path={"session_id": lambda seeded: seeded.training.session()},
         replay="harmless",
     ),
-    "training POST /sessions/{session_id}/report": Example(
-        lambda seeded: {"completions": [_completion(seeded)]}, replay="harmless"
-    ),
+    "training POST /sessions/{session_id}/report": Example(_report, replay="harmless"),
     "training POST /sessions/{session_id}/enrolments": Example(_enrolment, replay="harmless"),
     "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": Example(
         lambda _: {"mistake": True},

@@ -8,9 +8,10 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden
 from infra.programme.tree import Tree
-from services.training.completions.schemas import CompletionRequest, SessionReport
+from services.training.completions.schemas import CompletionRequest, Refusal, SessionReport
 from services.training.completions.session_reports import report_session
 from services.training.courses.models import CourseSession
+from services.training.obligations.records import Completion
 from tests.training.factories import (
     MEMBER,
     OTHER,
@@ -49,8 +50,8 @@ def report_of(*member_ids: UUID) -> SessionReport:
 def send(
     session: Session, held: CourseSession, report: SessionReport, unit: str = "1280"
 ) -> list[UUID]:
-    recorded = report_session(session, lambda code: code == unit, held, report)
-    return [completion.member_id for completion in recorded]
+    reported = report_session(session, lambda code: code == unit, held, report)
+    return [session.get_one(Completion, key).member_id for key in reported.completion_ids]
 
 
 def test_member_who_came_without_a_seat_is_enrolled_once(
@@ -72,6 +73,14 @@ def test_refused_member_is_left_out_and_not_enrolled(session: Session, held: Cou
     assert enrolment_states(session, held) == {MEMBER: "enrolled"}
     with pytest.raises(Conflict):
         send(session, held, report_of(OTHER))
+
+
+def test_report_says_why_a_member_was_left_out(session: Session, held: CourseSession) -> None:
+    record_completion(session, held, OTHER, DAY)
+
+    reported = report_session(session, lambda code: True, held, report_of(MEMBER, OTHER))
+
+    assert reported.refusals == [Refusal(member_id=OTHER, code="course_completed")]
 
 
 def test_another_unit_cannot_report(session: Session, held: CourseSession) -> None:

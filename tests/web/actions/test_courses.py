@@ -1,6 +1,7 @@
 """Courses, their sessions, offers and participants."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -128,7 +129,9 @@ def try_offer(trial, page, system, way, submit):
         session.select_option(first)
 
     no_again = "The members have left the list."
-    trial("/courses", fill, submit, lambda: session.select_option(second), no_again=no_again)
+    new_lines = "The members are no longer selected."
+    edit = partial(session.select_option, second)
+    trial("/courses", fill, submit, edit, no_again=no_again, new_lines=new_lines)
 
 
 @pytest.mark.action(COURSES + "offers:openOfferDialog:save")
@@ -179,6 +182,25 @@ def test_nobody_completed(trial, page, ended_url):
 @pytest.mark.action(TRAINING + "participants:renderRowButtons:button2")
 def test_completion(trial, ended_url):
     trial(ended_url, None, "Markera som klar: Alva Sund")
+
+
+@pytest.mark.action(COURSES + "completions:completionForm:save")
+def test_report_that_frees_a_later_seat(trial, page, embedded, member_ids, session_id):
+    path = f"/sessions/{session_id}"
+    coming = ok(embedded.call("PATCH", "training", path, {"capacity": 1}))
+    create(embedded, "training", f"{path}/enrolments", {"member_ids": member_ids})
+    day = str(today())
+    body = {"course_id": coming["course_id"], "unit": BRANCH, "starts_on": day, "mode": "physical"}
+    held = ok(embedded.call("POST", "training", "/sessions", body))
+
+    def fill():
+        press(page, "Bocka av")
+        press(page, "Lägg till någon annan")
+        page.get_by_role("searchbox").fill("Alva Sund")
+        page.get_by_role("dialog").get_by_role("button", name="Alva Sund").click()
+
+    no_edit = "`test_report` has the edit."
+    trial(f"/courses/sessions/{held['id']}", fill, "Spara", no_edit=no_edit, no_again=no_edit)
 
 
 @pytest.mark.action(TRAINING + "participants:renderRowButtons:button")

@@ -60,6 +60,45 @@ def test_organiser_reads_the_outline_of_a_course_from_above(page: Page, embedded
     check_accessibility(page)
 
 
+def test_invitation_is_to_the_session_whose_page_it_began_on(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    add_member(embedded, unit, "Alva Ahl", joined_on=str(today()))
+    _, later = (plan_session(embedded, unit, "member_education", days=days) for days in (7, 40))
+    sign_in(page, embedded, "study_organiser", unit)
+    embedded.settle()
+
+    page.goto(f"/courses/sessions/{later}")
+    page.get_by_role("link", name="Välj vilka som bjuds in").click()
+    choose(page, "Alva Ahl")
+    press_last(page, "Bjud in")
+
+    expect(page.get_by_role("dialog").get_by_label("Kurstillfälle")).to_have_value(later)
+
+
+def test_page_says_why_a_freed_seat_stays_free(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    ids = [add_member(embedded, unit, name) for name in ("Alva Ahl", "Bo Berg")]
+    session_id = plan_session(embedded, unit, "member_education", days=0)
+    hours = {"starts_at": rfc3339(now() + timedelta(minutes=9)), "capacity": 1}
+    hours["ends_at"] = rfc3339(now() + timedelta(minutes=10))
+    path = f"/sessions/{session_id}"
+    course_id = ok(embedded.call("PATCH", "training", path, hours))["course_id"]
+    ok(embedded.call("PATCH", "training", f"/courses/{course_id}", {"always_open": True}))
+    sign_in(page, embedded, "study_organiser", unit)
+    embedded.settle()
+    completion = {"member_id": ids[1], "completed_on": str(today())}
+    create(embedded, "training", f"/sessions/{course_id}/completions", completion)
+    create(embedded, "training", f"{path}/enrolments", {"member_ids": ids})
+
+    page.goto(f"/courses{path}")
+    expect(row_with(page, "Bo Berg")).to_contain_text("Får ingen plats: har gått kursen i år")
+    press_last(page, "Avanmäl: Alva Ahl")
+    expect(page.get_by_role("dialog")).to_contain_text("Platsen förblir ledig")
+    press_last(page, "Avanmäl")
+
+    expect(page.get_by_text("Alva Ahl är avanmäld. Platsen förblir ledig")).to_be_visible()
+
+
 @pytest.mark.story(8)
 def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedded: System) -> None:
     unit = "2260"

@@ -32,14 +32,24 @@ const purpose = COURSE_PURPOSES.participants;
 /** @param {Participant} participant */
 export const participantName = ({ name, guestName, number }) => name ?? guestName ?? t("courses.unnamed", { number });
 
+/** @param {Participant} participant */
+export const participantChoice = (participant) => ({
+  value: participant.member_id ?? "",
+  label: participantName(participant),
+});
+
+/** @param {string} session_id */
+export async function fetchEnrolments(session_id) {
+  const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id } });
+  return all.filter(({ state }) => state !== "withdrawn");
+}
+
 /**
  * Returns those who have a seat or wait for one.
  * @type {(session_id: string) => Promise<Participant[]>}
  */
 export async function fetchSessionParticipants(session_id) {
-  const all = await getAll("/training/sessions/{session_id}/enrolments", { path: { session_id } });
-  const current = all.filter(({ state }) => state !== "withdrawn");
-  const rows = await withNames(current, purpose);
+  const rows = await withNames(await fetchEnrolments(session_id), purpose);
   const unnamed = rows.filter(({ name }) => name === undefined);
   // With the session's id, the membership service also names members of other units who have a seat in it.
   const guests = await withNames(unnamed, purpose, session_id);
@@ -65,27 +75,49 @@ export const voidCompletion = (completion_id) =>
 /** @param {Session} session */
 export const lastDayOf = ({ starts_on, ends_at }) => (ends_at ? dayOf(ends_at) : (starts_on ?? today()));
 
+/** @param {string} completion_id */
+export const restoreCompletion = (completion_id) =>
+  post("/training/completions/{completion_id}/restore", { path: { completion_id }, body: {} });
+
+/** @typedef {{value: string, label: string}} Choice A member's id and name. */
+
+/** @type {(members: Choice[], id: string) => string} */
+const nameAmong = (members, id) => members.find(({ value }) => value === id)?.label ?? "";
+
+/**
+ * @param {string[]} completion_ids
+ * @param {Choice[]} members
+ */
+async function undoReport(completion_ids, members) {
+  const { unseated_ids } = await post("/training/completions/void", { body: { completion_ids } });
+  if (!unseated_ids.length) return;
+  const names = unseated_ids.map((id) => nameAmong(members, id)).join(", ");
+  return { successMessage: t("courses.undone_without_seat", { names }), isIncomplete: true };
+}
+
 /**
  * The server also enrols those who came without an enrolment.
  * @param {Session} session
- * @param {string[]} memberIds
+ * @param {Choice[]} members
  * @param {(memberId: string) => string} idFor Returns the id of a member's completion.
  * @returns {Promise<MutationResult>}
  */
-export async function recordCompletions(session, memberIds, idFor = newId) {
+export async function recordCompletions(session, members, idFor = newId) {
   const lastDay = lastDayOf(session);
   const hasEnded = lastDay < today();
   const completed_on = hasEnded ? lastDay : today();
-  const completions = memberIds.map((member_id) => ({ id: idFor(member_id), member_id, completed_on }));
-  const path = { session_id: session.id };
-  const { completion_ids } = await post("/training/sessions/{session_id}/report", { path, body: { completions } });
-  const refused = completions.length - completion_ids.length;
-  const sentences = [
-    t("courses.completed", { count: completion_ids.length }),
-    refused && t("courses.not_completed", { count: refused }),
-  ];
-  const undo = () => post("/training/completions/void", { body: { completion_ids } });
-  return { successMessage: sentences.filter(Boolean).join(" "), undo };
+  const completions = members.map(({ value: member_id }) => ({ id: idFor(member_id), member_id, completed_on }));
+  const request = { path: { session_id: session.id }, body: { completions } };
+  const { completion_ids, refusals } = await post("/training/sessions/{session_id}/report", request);
+  const skipped = refusals.map(({ member_id, code }) =>
+    t(code === "course_completed" ? "courses.completed_before" : "courses.cannot_complete", {
+      name: nameAmong(members, member_id),
+    }),
+  );
+  return {
+    successMessage: [t("courses.completed", { count: completion_ids.length }), ...skipped].join(" "),
+    undo: () => undoReport(completion_ids, members),
+  };
 }
 
 /** @type {(session_id: string, nobody_completed: boolean) => Promise<unknown>} */
@@ -103,7 +135,7 @@ function renderOtherOutcomeButtons(session, close, form) {
     form.discardEdits();
     await close();
     const successMessage = t(session.completed ? "courses.nobody_else_saved" : "courses.nobody_saved");
-    return { successMessage, undo: () => setNobodyCompleted(session.id, false) };
+    return { successMessage, undo: () => setNobodyCompleted(session.id, session.nobody_completed) };
   };
   const cancel = async () => {
     await close();
@@ -120,11 +152,10 @@ function renderCompletionFields(fields, session, participants) {
     .filter((participant) => participant.member_id && !participant.completion_id)
     .slice(0, limits.SessionReport.completions.maxItems);
   const listed = unrecorded.map((participant) => ({
-    value: participant.member_id ?? "",
-    label: participantName(participant),
+    ...participantChoice(participant),
     hint: participant.state === "waiting" ? t("courses.was_waiting") : "",
   }));
-  const others = fields.state("others", /** @type {{value: string, label: string}[]} */ ([]));
+  const others = fields.state("others", /** @type {Choice[]} */ ([]));
   const choices = [...listed, ...others.value];
   // Everybody with a seat is checked at first. But if some are recorded already, the others were probably absent.
   const seated = session.completed ? [] : unrecorded.filter(({ state }) => state === "enrolled");
@@ -149,7 +180,9 @@ function completionForm(session, participants, close) {
     async save(values) {
       const chosen = values.all("members");
       if (!chosen.length) throw new ValidationError({ members: t("courses.tick_somebody") });
-      return recordCompletions(session, chosen, (memberId) => values.idFor(memberId));
+      const named = [...participants.map(participantChoice), ...values.get("others")];
+      const members = chosen.map((value) => ({ value, label: nameAmong(named, value) }));
+      return recordCompletions(session, members, (memberId) => values.idFor(memberId));
     },
   });
   form.options.secondary = renderOtherOutcomeButtons(session, close, form);

@@ -22,6 +22,7 @@ import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { readQuery } from "../../ui/url.js";
 import { MessageFields } from "../mail/message_fields.js";
 import { renderNoSession } from "./no_session.js";
 import { sessionChoice } from "./words.js";
@@ -33,7 +34,7 @@ import { sessionChoice } from "./words.js";
  * @property {string} unit
  * @property {string} kind The kind of training.
  * @property {string[]} chosen The members' ids.
- * @property {() => Promise<Upcoming[]>} sessions Fetches the sessions to choose from. The first is preselected.
+ * @property {() => Promise<Upcoming[]>} sessions Fetches the sessions to choose from, the best first.
  * @property {(way: Way) => void} [onDone] Called when the offer has been saved.
  */
 /**
@@ -56,6 +57,20 @@ export function renderOfferButtons(selection) {
   const hint = html`<p class="soft">${t("courses.choose_members")}</p>
     ${button(t("courses.choose_all"), selection.chooseAll)}`;
   return html`<div class="toolbar list-actions ${count ? "chosen" : ""}">${count ? buttons : hint}</div>`;
+}
+
+/**
+ * The session from whose page the officer came is chosen, and otherwise the first. If that session can no longer be
+ * offered, none is chosen, since an invitation to another one cannot be taken back.
+ *
+ * @param {import("../../ui/fields.js").Fields} fields
+ * @param {Upcoming[]} sessions
+ */
+function renderSessionField(fields, sessions) {
+  const value = readQuery().get("session");
+  const isMissing = value && !sessions.some(({ id }) => id === value);
+  const choices = [...(isMissing ? [{ value: "", label: "–" }] : []), ...sessions.map(sessionChoice)];
+  return fields.select("session_id", t("courses.session"), choices, { value });
 }
 
 /**
@@ -86,7 +101,7 @@ export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: 
   const form = new Form({
     submitLabel: t(`courses.submit.${way}`, { count: memberIds.length }),
     fields: (fields) => html`
-      ${fields.select("session_id", t("courses.session"), sessions.value?.map(sessionChoice) ?? [])}
+      ${renderSessionField(fields, sessions.value ?? [])}
       ${way === "invite" ? message.render(fields) : nothing}
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     async save(values) {
@@ -112,10 +127,21 @@ async function recordConversations(values, memberIds) {
   const items = memberIds.map((member_id) => ({ id: values.idFor(member_id), member_id, ...offer }));
   const { results } = await post("/training/offers/batch", { body: { items } });
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
-  // If all were rejected, the likely cause is what they share: the session is over or cancelled.
-  if (!saved.length) throw new ValidationError({ session_id: t("invite.over") });
+  if (!saved.length) {
+    // A refusal of the session applies to every member, and any other says that the training is not owed.
+    const error = results[0]?.error;
+    const isOver = error?.code === "invalid" && "session_id" in (error.errors ?? {});
+    throw new ValidationError({
+      session_id: isOver ? t("invite.over") : t("courses.not_owed", { count: items.length }),
+    });
+  }
   const undo = () => post("/training/offers/withdraw", { body: { offer_ids: saved.map(({ id }) => id) } });
-  return { successMessage: t("courses.talked", { count: saved.length }), undo };
+  const skipped = items.length - saved.length;
+  const sentences = [
+    t("courses.talked", { count: saved.length }),
+    skipped && t("courses.not_owed", { count: skipped }),
+  ];
+  return { successMessage: sentences.filter(Boolean).join(" "), undo };
 }
 
 /**

@@ -21,6 +21,7 @@ import { button, emptyState } from "../../ui/layout.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
+import { whenOf } from "./words.js";
 
 /** @typedef {Training["SessionResponse"] & {id: string}} Session */
 /** @typedef {Session["mode"]} Mode */
@@ -124,7 +125,7 @@ function checkEnd(values) {
   if (ends_at <= starts_at) throw new ValidationError({ until: t("courses.ends_early") });
 }
 
-/** @type {(session_id: string, body: Training["SessionChange"]) => Promise<unknown>} */
+/** @type {(session_id: string, body: Training["SessionChange"]) => Promise<Training["SessionResponse"]>} */
 const patchSession = (session_id, body) => patch("/training/sessions/{session_id}", { path: { session_id }, body });
 
 /** @param {Values} values */
@@ -183,9 +184,9 @@ export function planSession(unit, { kind = "member_education", day, staysOnPage 
     async save(values) {
       checkEnd(values);
       const { id } = values;
-      await post("/training/sessions", { body: { id, unit: unit.code, ...readNewSession(values) } });
+      const planned = await post("/training/sessions", { body: { id, unit: unit.code, ...readNewSession(values) } });
       return {
-        successMessage: t("courses.planned"),
+        successMessage: t("courses.planned", { when: whenOf(planned) }),
         goTo: staysOnPage ? undefined : buildUrl(`/courses/sessions/${id}`),
       };
     },
@@ -193,8 +194,8 @@ export function planSession(unit, { kind = "member_education", day, staysOnPage 
       checkEnd(values);
       const { course_id, mode, ...changes } = values.diff(readNewSession).changes;
       if (course_id || mode) return withFinalNotice(first);
-      await patchSession(values.id, changes);
-      return first;
+      const planned = await patchSession(values.id, changes);
+      return { ...first, successMessage: t("courses.planned", { when: whenOf(planned) }) };
     },
   });
   const noCourse = emptyState(t("courses.no_course"), button(t("tab.catalogue"), buildUrl("/courses/catalogue")));

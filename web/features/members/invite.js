@@ -11,7 +11,7 @@ import { Form } from "../../ui/form.js";
 import { html } from "../../ui/html.js";
 import { emptyState } from "../../ui/layout.js";
 import { createStaticResource, renderResource } from "../../ui/resource.js";
-import { buildUrl } from "../../ui/url.js";
+import { buildUrl, readQuery } from "../../ui/url.js";
 import { renderNoSession } from "../courses/no_session.js";
 import { aboutSession } from "../courses/words.js";
 import { MessageFields } from "../mail/message_fields.js";
@@ -77,9 +77,10 @@ function occasionField(fields, label, occasions) {
     label: title,
     hint: [when, where].filter(Boolean).join(" · "),
   }));
-  if (choices.length <= MAX_RADIO_BUTTONS) return fields.choices("about_id", label, choices);
+  const initial = { value: readQuery().get("session") }; // The course session from whose page the officer came.
+  if (choices.length <= MAX_RADIO_BUTTONS) return fields.choices("about_id", label, choices, initial);
   const options = choices.map(({ value, label, hint }) => ({ value, label: `${label} · ${hint}` }));
-  return fields.select("about_id", label, [{ value: "", label: "–" }, ...options]);
+  return fields.select("about_id", label, [{ value: "", label: "–" }, ...options], initial);
 }
 
 /**

@@ -27,9 +27,12 @@ export const loadNextCourse = () =>
     return sessions.find((session) => session.id === id) ?? null;
   });
 
-/** @param {string} session_id */
-const withdraw = (session_id) =>
-  post("/training/me/enrolments/{session_id}/withdraw", { path: { session_id }, body: {} });
+/**
+ * A seat counts as an offer of training even after it is given up, unless it was a `mistake`.
+ * @type {(session_id: string, body: {mistake: boolean}) => Promise<unknown>}
+ */
+const withdraw = (session_id, body) =>
+  post("/training/me/enrolments/{session_id}/withdraw", { path: { session_id }, body });
 
 /**
  * Enrols the member, and reports it with undo.
@@ -39,7 +42,7 @@ export const enrol = ({ id, title }) =>
   runMutation(async () => {
     const { state } = await post("/training/me/enrolments/{session_id}", { path: { session_id: id }, body: {} });
     const successMessage = t(state === "waiting" ? "courses.own.now_waiting" : "courses.own.now_enrolled", { title });
-    return { successMessage, undo: () => withdraw(id) };
+    return { successMessage, undo: () => withdraw(id, { mistake: true }) };
   });
 
 /**
@@ -53,7 +56,7 @@ function askToWithdraw({ id, title }) {
     confirmLabel: t("courses.withdraw"),
   };
   return confirmAndMutate(question, async () => {
-    await withdraw(id);
+    await withdraw(id, { mistake: false });
     return { successMessage: t("courses.own.withdrawn", { title }) };
   });
 }

@@ -16,13 +16,16 @@
 /** @import { Column } from "../../ui/table.js" */
 import { post } from "../../api/client.js";
 import {
+  fetchEnrolments,
   fetchSessionParticipants,
   formatCompletionError,
   lastDayOf,
   openCompletionsDialog,
+  participantChoice,
   participantName,
   pickParticipant,
   recordCompletions,
+  restoreCompletion,
   voidCompletion,
 } from "../../features/courses/completions.js";
 import { formatEnrolmentError } from "../../features/courses/offers.js";
@@ -34,8 +37,6 @@ import { confirmAndMutate, runMutation } from "../../ui/mutation.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { t } from "./texts/index.js";
-
-const MINUTE_MS = 60_000;
 
 /** @param {Session} session */
 export function hasSessionBegun({ starts_at, starts_on }) {
@@ -67,16 +68,14 @@ const withdraw = (session_id, member_id, body) =>
  * @param {{id: string, name: string}} member
  */
 async function enrol(session_id, member) {
-  const requestedAt = Date.now();
+  // If the member is enrolled already, the server returns that enrolment, which an undo must not withdraw.
+  const wasEnrolled = (await fetchEnrolments(session_id)).some(({ member_id }) => member_id === member.id);
   const request = { path: { session_id }, body: { member_ids: [member.id] } };
   const { items } = await post("/training/sessions/{session_id}/enrolments", request);
   const [enrolment] = items;
   const isWaiting = enrolment?.state === "waiting";
   const successMessage = t(isWaiting ? "courses.now_waits" : "courses.now_seated", { name: member.name });
-  // If the member was enrolled already, the server returns that older enrolment, which an undo must not withdraw.
-  // The minute allows for a difference between the server's clock and the browser's.
-  const isNew = Date.parse(enrolment?.enrolled_at ?? "") > requestedAt - MINUTE_MS;
-  if (!isNew) return { successMessage };
+  if (wasEnrolled) return { successMessage };
   return { successMessage, undo: () => withdraw(session_id, member.id, { mistake: true }) };
 }
 
@@ -87,38 +86,70 @@ export async function addParticipant(session) {
 }
 
 /**
+ * Says who gets a seat that is freed, or why nobody does. Returns "" if nobody waits.
+ * @param {Session} session
+ * @param {Participant[]} waiting
+ */
+function describeNextInLine(session, waiting) {
+  if (!waiting.length) return "";
+  if (isWaitingListClosed(session)) return t("courses.queue_closed");
+  const next = waiting.find(({ member_id, passed_over }) => member_id && !passed_over);
+  return next ? t("courses.seat_goes_to", { name: participantName(next) }) : t("courses.seat_stays_free");
+}
+
+/**
+ * Says what became of a freed seat, according to the server.
+ * @param {Session} session
+ * @param {Participant[]} waitingBefore
+ */
+async function describeFreedSeat(session, waitingBefore) {
+  // The withdrawal is stored by now, so a failure to read must not look like a failure to withdraw.
+  const now = await fetchEnrolments(session.id).catch(() => null);
+  if (!now) return "";
+  const seated = waitingBefore.filter(({ number }) =>
+    now.some((row) => row.number === number && row.state === "enrolled"),
+  );
+  if (seated.length) return seated.map((row) => t("courses.now_seated", { name: participantName(row) })).join(" ");
+  if (isWaitingListClosed(session)) return t("courses.queue_closed");
+  return now.some(({ passed_over }) => passed_over) ? t("courses.seat_stays_free") : "";
+}
+
+/**
  * @param {Session} session
  * @param {Participant} participant
+ * @param {Participant[]} all
  */
-function askToWithdraw(session, participant) {
+function askToWithdraw(session, participant, all) {
   const name = participantName(participant);
-  const seatGoesToNextInLine = participant.state === "enrolled" && session.waiting > 0 && !isWaitingListClosed(session);
+  const waiting = participant.state === "enrolled" ? all.filter(({ state }) => state === "waiting") : [];
   const question = {
     title: t("courses.withdraw_title", { name }),
-    message: t(seatGoesToNextInLine ? "courses.withdraw_replaced" : "courses.withdraw_about"),
+    message: describeNextInLine(session, waiting) || t("courses.withdraw_about"),
     confirmLabel: t("courses.withdraw"),
   };
   return confirmAndMutate(question, async () => {
     await withdraw(session.id, participant.member_id ?? "", { mistake: false });
-    return { successMessage: t("courses.withdrawn", { name }) };
+    const aboutSeat = waiting.length ? await describeFreedSeat(session, waiting) : "";
+    return { successMessage: `${t("courses.withdrawn", { name })} ${aboutSeat}`.trim() };
   });
 }
 
 /**
  * @param {Session} session
  * @param {Participant} participant
+ * @param {Participant[]} all
  */
-function renderRowButtons(session, participant) {
+function renderRowButtons(session, participant, all) {
   const { member_id, completion_id } = participant;
   if (!member_id) return nothing;
   const name = participantName(participant);
   const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: name });
-  const recordCompletion = () => recordCompletions(session, [member_id]);
+  const recordCompletion = () => recordCompletions(session, [participantChoice(participant)]);
 
   if (completion_id) {
     const removeCompletion = async () => {
       await voidCompletion(completion_id);
-      return { successMessage: t("courses.voided", { name }), undo: recordCompletion };
+      return { successMessage: t("courses.voided", { name }), undo: () => restoreCompletion(completion_id) };
     };
     return button(t("courses.void"), () => runMutation(removeCompletion), options);
   }
@@ -129,7 +160,7 @@ function renderRowButtons(session, participant) {
     () => runMutation(recordCompletion, formatCompletionError),
     options,
   );
-  const withdrawButton = button(t("courses.withdraw"), () => askToWithdraw(session, participant), options);
+  const withdrawButton = button(t("courses.withdraw"), () => askToWithdraw(session, participant, all), options);
   return html`
     ${hasSessionBegun(session) ? completeButton : nothing}
     ${isInOwnUnits ? withdrawButton : nothing}`;
@@ -137,22 +168,23 @@ function renderRowButtons(session, participant) {
 
 /** @param {Participant} participant */
 function renderNameCell(participant) {
-  const { member_id, name, completion_id } = participant;
+  const { member_id, name, completion_id, passed_over } = participant;
+  const obstacle = passed_over && !completion_id ? tag(t(`courses.passed_over.${passed_over}`), "warning") : nothing;
   return html`${name ? renderPersonLink(member_id ?? "", name) : participantName(participant)}
-        ${completion_id ? tag(t("courses.has_completed"), "success") : nothing}`;
+        ${completion_id ? tag(t("courses.has_completed"), "success") : obstacle}`;
 }
 
 /**
  * @param {"enrolled" | "waiting"} state
- * @param {() => Session} getSession
+ * @param {(participant: Participant) => unknown} renderButtons
  * @returns {Table<Participant>}
  */
-function createTable(state, getSession) {
+function createTable(state, renderButtons) {
   /** @type {Column<Participant>[]} */
   const columns = [
     { label: t("calls.name"), cell: renderNameCell },
     { label: t("courses.enrolled_on"), cell: ({ enrolled_at }) => renderDayCell(enrolled_at), onPhone: "hidden" },
-    { cell: (participant) => renderRowButtons(getSession(), participant) },
+    { cell: renderButtons },
   ];
   return new Table({
     label: t(`courses.list.${state}`),
@@ -174,8 +206,10 @@ function createTable(state, getSession) {
 export function createParticipantCards(initialSession) {
   let session = initialSession;
   const participants = createResource(() => fetchSessionParticipants(initialSession.id));
-  const seatedTable = createTable("enrolled", () => session);
-  const waitingTable = createTable("waiting", () => session);
+  /** @param {Participant} participant */
+  const renderButtons = (participant) => renderRowButtons(session, participant, participants.value ?? []);
+  const seatedTable = createTable("enrolled", renderButtons);
+  const waitingTable = createTable("waiting", renderButtons);
 
   /** @param {Participant[]} waiting */
   function renderWaitingCard(waiting) {

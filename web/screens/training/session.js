@@ -105,17 +105,17 @@ function renderDetails(session) {
 }
 
 /**
- * Links to a list in which the officer can select members to invite.
+ * Links to a list in which the officer can select members to invite. Its dialog then has this session chosen.
  *
  * @param {Session} session
  */
-function renderInviteButton({ kind, completed, ends_at }) {
+function renderInviteButton({ id, kind, completed, ends_at }) {
   const hasEnded = Date.parse(ends_at ?? "") < Date.now(); // False without an end.
   if (completed > 0 || hasEnded) return nothing;
   // The party is obliged to offer some kinds of course to certain members, such as member education to the new ones.
   // `/courses` lists those who still wait for such an offer. For any other kind, the officer picks among all members.
   const mustBeOffered = kind in programme.obligations;
-  const url = mustBeOffered ? buildUrl("/courses", { kind }) : buildUrl("/members");
+  const url = mustBeOffered ? buildUrl("/courses", { kind, session: id }) : buildUrl("/members", { session: id });
   return html`<div class="buttons">${button(t("courses.choose_invited"), url, { icon: "mail" })}</div>`;
 }
 

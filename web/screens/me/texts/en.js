@@ -41,7 +41,7 @@ export default {
   "courses.own.withdraw_about": "Somebody else may get your seat.",
   "courses.own.withdrawn": "You have withdrawn from {title}.",
   "courses.own.requires": "Requires {titles}",
-  "courses.own.none": "No course is planned near you now. You get an invitation when there is one.",
+  "courses.own.none": "No course is planned near you now.",
   "courses.own.completed": "Courses you have taken",
 
   "courses.own.has_seat": "You have a seat in another session. Withdraw from it to change.",

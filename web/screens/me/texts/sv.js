@@ -41,7 +41,7 @@ export default {
   "courses.own.withdraw_about": "Din plats kan gå till någon annan.",
   "courses.own.withdrawn": "Du är avanmäld från {title}.",
   "courses.own.requires": "Kräver {titles}",
-  "courses.own.none": "Ingen kurs är planerad nära dig just nu. Du får en inbjudan när det finns en.",
+  "courses.own.none": "Ingen kurs är planerad nära dig just nu.",
   "courses.own.completed": "Kurser du har gått",
 
   "courses.own.has_seat": "Du har plats vid ett annat tillfälle. Avanmäl dig där för att byta.",

@@ -47,7 +47,12 @@ export default {
   "courses.enrolled_on": "Enrolled",
   "courses.withdraw_title": "Withdraw {name}?",
   "courses.withdraw_about": "A member who enrols again goes to the end of the line.",
-  "courses.withdraw_replaced": "The seat goes at once to the first member on the waiting list.",
+  "courses.seat_goes_to": "The seat goes at once to {name}, who is on the waiting list.",
+  "courses.seat_stays_free":
+    "The seat stays free, because those who wait have completed the course this year, or lack a required course.",
+  "courses.queue_closed": "Nobody on the waiting list gets the seat, because the session has begun.",
+  "courses.passed_over.course_completed": "Gets no seat: completed the course this year",
+  "courses.passed_over.prerequisite_missing": "Gets no seat: lacks a required course",
   "courses.withdrawn": "{name} is withdrawn.",
   "courses.complete": "Mark as completed",
   "courses.has_completed": "Completed",

@@ -47,7 +47,12 @@ export default {
   "courses.enrolled_on": "Anmäld",
   "courses.withdraw_title": "Avanmäla {name}?",
   "courses.withdraw_about": "Den som anmäls igen hamnar sist.",
-  "courses.withdraw_replaced": "Platsen går direkt till den som står först i kön.",
+  "courses.seat_goes_to": "Platsen går direkt till {name}, som står i kön.",
+  "courses.seat_stays_free":
+    "Platsen förblir ledig, eftersom de som står i kön har gått kursen i år eller saknar en kurs som krävs.",
+  "courses.queue_closed": "Ingen i kön får platsen, eftersom kurstillfället har börjat.",
+  "courses.passed_over.course_completed": "Får ingen plats: har gått kursen i år",
+  "courses.passed_over.prerequisite_missing": "Får ingen plats: saknar en kurs som krävs",
   "courses.withdrawn": "{name} är avanmäld.",
   "courses.complete": "Markera som klar",
   "courses.has_completed": "Klar",

@@ -3,6 +3,7 @@
 A unit's overrides of one entry are its *adaptation*, in which None means "as in the entry". Only
 the nearest adaptation applies. For example, if Skåne changes an entry's title and then Malmö its
 dates, Malmö's adaptation starts as a copy of Skåne's. Skåne's next change reaches Lund, not Malmö.
+If Malmö changes its dates back, its adaptation is deleted, and it follows Skåne again.
 """
 
 from collections import Counter
@@ -63,16 +64,24 @@ def adapt_entry(
     tree.check_active_on(unit, clock.today())
     if not entry.applies_to(tree, unit):
         raise invalid("unit", "The entry does not apply to the unit.")
-    content = _current_overrides(session, tree, entry, unit) | dict(provided_fields(request))
-    if request.links:
-        content["links"] = [asdict(link) for link in request.links]
+    adaptations = adaptations_for_unit(session, tree, [entry], unit)[entry.id]
+    content = _overrides_of(adaptations) | _requested_overrides(session, entry, request)
     plan.check_days(content["from_on"] or entry.from_on, content["to_on"] or entry.to_on)
     adaptation = session.get(AnnualPlanAdaptation, (entry_id, unit))
+    inherited = _overrides_of([other for other in adaptations if other is not adaptation])
+    unsaved = AnnualPlanAdaptation(
+        entry_id=entry_id, unit=unit, **content, version=1, changed_at=clock.now()
+    )
+    if content == inherited:
+        if adaptation is not None:
+            # Calendars add up these two numbers, and ignore an update unless their sum rises.
+            entry.change_count += adaptation.version + 1
+            session.delete(adaptation)
+        return unsaved
     if adaptation is None:
-        adaptation = AnnualPlanAdaptation(entry_id=entry_id, unit=unit, **content, version=1)
-        adaptation.changed_at = clock.now()
-        session.add(adaptation)
-    elif any(getattr(adaptation, name) != value for name, value in content.items()):
+        session.add(unsaved)
+        return unsaved
+    if content != _overrides_of([adaptation]):
         for name, value in content.items():
             setattr(adaptation, name, value)
         adaptation.version += 1
@@ -80,14 +89,24 @@ def adapt_entry(
     return adaptation
 
 
-def _current_overrides(
-    session: Session, tree: Tree, entry: AnnualPlanEntry, unit: str
-) -> dict[str, Any]:
-    """Return the content of the adaptation that applies to the unit, which may be an ancestor's."""
-    adaptations = adaptations_for_unit(session, tree, [entry], unit)[entry.id]
+def _overrides_of(adaptations: Sequence[AnnualPlanAdaptation]) -> dict[str, Any]:
+    """Return the content of the first adaptation, which is the one that applies."""
     if not adaptations:
         return NO_OVERRIDES
     return {name: getattr(adaptations[0], name) for name in NO_OVERRIDES}
+
+
+def _requested_overrides(
+    session: Session, entry: AnnualPlanEntry, request: AdaptationRequest
+) -> dict[str, Any]:
+    """Return the request's values, with None for each value that is the plan's own."""
+    values = dict(provided_fields(request))
+    if request.links:
+        values["links"] = [asdict(link) for link in request.links]
+    template = get_version(session, entry.template_id, entry.template_version)
+    in_plan = {name: getattr(entry, name) for name in ("title", "from_on", "to_on")}
+    in_plan |= {"material": template.material, "links": template.links}
+    return {name: None if value == in_plan.get(name) else value for name, value in values.items()}
 
 
 def adaptations_for_unit(

@@ -49,7 +49,8 @@ def _copy_entries(
 ) -> None:
     entries = active_entries(session, plan.id)
     template_ids = {entry.template_id for entry in entries}
-    templates = session.scalars(select(Template).where(Template.id.in_(template_ids)))
+    query = select(Template).where(Template.id.in_(template_ids))
+    templates = session.scalars(query.with_for_update(read=True))  # An undo may delete a version.
     latest_versions = {
         template.id: template.version
         for template in templates

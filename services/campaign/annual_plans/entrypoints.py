@@ -36,7 +36,7 @@ from services.campaign.annual_plans.conferences import (
     ConferenceResponse,
 )
 from services.campaign.annual_plans.copying import copy_annual_plan
-from services.campaign.annual_plans.entries import add_entry, change_entry
+from services.campaign.annual_plans.entries import add_entry, change_entry, delete_entry
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
 
 
@@ -122,10 +122,10 @@ class AnnualPlanEntrypoints(Service):
         needs_recent_passkey=False,
     )
     def publish_annual_plan(
-        self, session: Session, plan: AnnualPlan, body: EmptyRequest
+        self, session: Session, plan: AnnualPlan, body: schemas.PublicationRequest
     ) -> AnnualPlan:
         """Publish an annual plan, making it visible to the units that it covers."""
-        return use_cases.publish_annual_plan(session, plan)
+        return use_cases.publish_annual_plan(session, plan, body.published_at)
 
     @http(
         "POST",
@@ -202,6 +202,21 @@ class AnnualPlanEntrypoints(Service):
     ) -> AnnualPlanEntry:
         """Change, withdraw or restore a plan entry. Units keep their activities and overrides."""
         return change_entry(session, plan, entry_id, body)
+
+    @http(
+        "DELETE",
+        "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
+        "campaign:write",
+        response=schemas.EntryResponse,
+        handler_authorises=("entry_id",),
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def delete_annual_plan_entry(
+        self, session: Session, plan: AnnualPlan, entry_id: UUID
+    ) -> AnnualPlanEntry:
+        """Delete a plan entry that no unit has adapted, or planned an activity for."""
+        return delete_entry(session, plan, entry_id)
 
     @http(
         "PATCH",

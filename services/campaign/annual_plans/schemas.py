@@ -128,10 +128,17 @@ class EntryChange:
 
 
 @dataclass(frozen=True, kw_only=True)
+class PublicationRequest:
+    published_at: datetime | None = None
+    """To undo making the plan a draft again, send the time at which it had been published."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class AdaptationRequest:
     """Changes to a unit's version of an annual plan entry.
 
-    An omitted field stays as the unit sees it, and null makes a field follow the plan.
+    An omitted field stays as the unit sees it, and null or the plan's own value makes a field
+    follow the plan.
     """
 
     title: Annotated[str | None, ImpersonalText()] = UNSET

@@ -227,6 +227,8 @@ class CampaignAreasRequest:
 
     unit: UnitCode
     moves: Annotated[list[AreaMove], Length(max=MAX_AREAS)]
+    is_undo: bool = False
+    """Whether the areas return to where they were, which may be a campaign that has ended."""
 
 
 @dataclass(frozen=True, kw_only=True)

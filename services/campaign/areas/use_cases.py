@@ -196,16 +196,18 @@ def choose_campaigns(session: Session, tree: Tree, request: CampaignAreasRequest
         check_not_stale(
             "moves", stored=area.campaign_id, earlier=move.earlier_campaign_id, new=move.campaign_id
         )
-        _check_new_campaign(session, tree, area, move.campaign_id)
+        _check_new_campaign(session, tree, area, move.campaign_id, may_be_over=request.is_undo)
         if area.campaign_id != move.campaign_id:
             area.campaign_id = move.campaign_id
             units_by_moved_id[area.id] = area.unit
     record_each_change(session, units_by_moved_id)
 
 
-def _check_new_campaign(session: Session, tree: Tree, area: Area, campaign_id: UUID | None) -> None:
+def _check_new_campaign(
+    session: Session, tree: Tree, area: Area, campaign_id: UUID | None, *, may_be_over: bool = False
+) -> None:
     if campaign_id is not None and campaign_id != area.campaign_id:
-        check_campaign(session, tree, campaign_id, area.unit)
+        check_campaign(session, tree, campaign_id, area.unit, may_be_over=may_be_over)
 
 
 def _read_new_polygon(session: Session, area: Area, geojson: GeoPolygon | None) -> dict[str, Any]:

@@ -177,14 +177,16 @@ def check_campaign_touches_unit(tree: Tree, campaign: Campaign, unit: str) -> No
         raise recheck_after_pending_events(invalid("unit", UNIT_NOT_IN_CAMPAIGN))
 
 
-def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -> None:
+def check_campaign(
+    session: Session, tree: Tree, campaign_id: UUID, unit: str, *, may_be_over: bool = False
+) -> None:
     """Raise Invalid unless the campaign exists, includes the unit and has not ended."""
     campaign = session.get(Campaign, campaign_id)
     if campaign is None:
         raise invalid("campaign_id", "There is no such campaign.")
     if not campaign.includes(tree, unit):
         raise invalid("campaign_id", UNIT_NOT_IN_CAMPAIGN)
-    if campaign.is_over(clock.today()):
+    if campaign.is_over(clock.today()) and not may_be_over:
         message = f"The campaign ended on {campaign.last_day}. Name another, or none."
         raise invalid("campaign_id", message)
 

@@ -1,5 +1,6 @@
 """Editable guides to roles and campaign methods, with defaults from the party's configuration."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
@@ -71,10 +72,19 @@ def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideRe
     unedited = Guide(word=word, title={}, text={}, changed_at=clock.now())
     insert_ignore(session, Guide, [unedited], returning="word")
     guide = get_row(session, Guide, word, lock=True)
-    guide.title = guide.title | request.title
-    guide.text = guide.text | request.text
+    default = PROGRAMME.guides[word]
+    guide.title = _without_defaults(guide.title | request.title, default.title)
+    guide.text = _without_defaults(guide.text | request.text, default.text)
+    if not guide.title and not guide.text:
+        session.delete(guide)
+        return _describe(word, None)
     guide.changed_at = clock.now()
     return _describe(word, guide)
+
+
+def _without_defaults(texts: Mapping[str, str], defaults: Mapping[str, str]) -> dict[str, str]:
+    """Leave out each text that is the programme's, so that it follows the programme again."""
+    return {language: text for language, text in texts.items() if text != defaults.get(language)}
 
 
 def _describe(word: str, changed: Guide | None) -> GuideResponse:

@@ -38,7 +38,7 @@ _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 class Topic(Base):
     """A conversation topic. Forms hide a `retired` topic, but reports may still use it.
 
-    A predefined topic has no `added_at`, and is stored in this table only if it was ever retired.
+    A predefined topic has no `added_at`, and is stored in this table only while it is retired.
     """
 
     __tablename__ = "topic"
@@ -142,6 +142,7 @@ def set_retired(session: Session, request: TopicChanges) -> Sequence[Topic]:
         if topic.word in rows and topic.retired != rows[topic.word]["retired"]
     ]
     upsert_all(session, Topic, list(rows.values()), overwrite=["retired"])
+    session.execute(delete(Topic).filter_by(added_at=None, retired=False))
     record_each_change(session, dict.fromkeys(changed_words))
     return [topic for topic in _all_topics(session) if topic.word in rows]
 

@@ -21,13 +21,16 @@ def add_statement(
     origin_unit: str | None = None,
     origin_on: date | None = None,
     statement_id: UUID | None = None,
+    index: int | None = None,
 ) -> Statement:
-    """Add a statement at the end of a draft. A repeat with the same id and text adds nothing.
+    """Add a statement to a draft, by default last. A repeat with the same id and text adds nothing.
 
     Raises Conflict unless the consultation is a draft, and Invalid if the draft is full or already
     has the text.
     """
     statements = consultation.statements
+    earlier = statements[:index]
+    position = earlier[-1].position + 1 if earlier else 0
 
     def check() -> None:
         consultation.require_draft()
@@ -36,21 +39,26 @@ def add_statement(
             raise invalid("text", f"The draft has {MAX_STATEMENTS} statements. Remove one first.")
         _check_new_text(consultation, text)
 
+    later = statements[len(earlier) :]
     statement = Statement(
         id=statement_id or new_id(),
         consultation_id=consultation.id,
-        position=statements[-1].position + 1 if statements else 0,
+        position=position,
         text=text,
         origin=origin,
         origin_unit=origin_unit,
         origin_on=origin_on,
     )
-    create_one(
+    created = create_one(
         session,
         statement,
         check=check,
         is_replay=lambda stored: (stored.consultation_id, stored.text) == (consultation.id, text),
     )
+    if created.is_new and later and later[0].position == position:
+        for following in later:
+            following.position += 1
+        session.flush()
     session.expire(consultation, ["statements"])
     return session.get_one(Statement, statement.id)
 

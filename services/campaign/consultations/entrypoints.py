@@ -109,7 +109,9 @@ class ConsultationEntrypoints(Service):
         body: schemas.StatementRequest,
     ) -> schemas.ConsultationResponse:
         """Add one of the board's own statements to a draft."""
-        drafts.add_statement(session, consultation, body.text, statement_id=body.id)
+        drafts.add_statement(
+            session, consultation, body.text, statement_id=body.id, index=body.index
+        )
         return describe_consultation(tree, consultation)
 
     @http(

@@ -72,6 +72,8 @@ class StatementChange:
 @dataclass(frozen=True, kw_only=True)
 class StatementRequest(StatementChange):
     id: NewId = field(default_factory=new_id)
+    index: Annotated[int | None, StrictInt(0, MAX_STATEMENTS)] = None
+    """How many statements come before this one. By default, all do."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -162,3 +162,15 @@ def test_areas_move_together_and_not_over_a_newer_choice(campaign: Client) -> No
     assert [choose(spring, second), choose(spring, second)] == [200, 200]
     assert choose(autumn, first, second) == 409
     assert [stored(campaign)[key]["campaign_id"] for key in (first, second)] == [None, spring]
+
+
+def test_undo_returns_an_area_to_a_campaign_that_has_ended(campaign: Client) -> None:
+    area_id = new_empty_area(campaign)
+    day = str(clock.today() - timedelta(days=2))
+    period = {"starts_on": day, "ends_on": day}
+    ended = campaign.create("/campaigns", {"unit": "SE", "name": "A", "method": "listen", **period})
+    body = {"unit": "skane", "moves": [{"area_id": area_id, "campaign_id": ended}]}
+
+    assert campaign.post("/areas/campaigns", body)[0] == 422
+    assert campaign.post("/areas/campaigns", body | {"is_undo": True})[0] == 200
+    assert stored(campaign)[area_id]["campaign_id"] == ended

@@ -7,7 +7,7 @@ from infra.database import Database
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import CAMPAIGN_METHODS, GUIDED_TASKS
 from infra.validation.query_strings import Paging
-from services.campaign.campaigns.guides import GuideRequest, list_guides, replace_guide
+from services.campaign.campaigns.guides import Guide, GuideRequest, list_guides, replace_guide
 
 
 def test_default_guide_can_be_replaced(database: Database) -> None:
@@ -37,3 +37,13 @@ def test_edit_of_one_language_keeps_the_other(database: Database) -> None:
 
     assert guide.text == {"sv": "Du tar emot.", "en": "You host."}
     assert guide.title == PROGRAMME.guides["mentor"].title
+
+
+def test_guide_that_is_changed_back_follows_the_programme_again(database: Database) -> None:
+    default = PROGRAMME.guides["mentor"].text["sv"]
+    with database.transaction() as session:
+        replace_guide(session, "mentor", GuideRequest(text={"sv": "Du tar emot."}))
+        guide = replace_guide(session, "mentor", GuideRequest(text={"sv": default}))
+    with database.read_only() as session:
+        assert session.get(Guide, "mentor") is None
+    assert guide.changed_at is None

@@ -311,3 +311,21 @@ def test_member_sees_a_result_until_30_days_after_the_answer(
     for days, count in ((129, 1), (130, 0)):
         monkeypatch.setattr(clock, "now", lambda days=days: NOW + timedelta(days=days))
         assert len(own_questions(session, tree)) == count
+
+
+@pytest.mark.parametrize("index", [0, 1, 2])
+@pytest.mark.parametrize("is_removed", [False, True])
+def test_statement_is_added_at_its_index(session: Session, index: int, is_removed: bool) -> None:
+    draft = make_draft(session, 3)
+    texts = [statement.text for statement in draft.statements]
+    if is_removed:
+        drafts.remove_statement(draft, draft.statements[index].id)
+        session.flush()
+        del texts[index]
+    statement_id = uuid4()
+
+    for _ in range(2):
+        drafts.add_statement(session, draft, "Åter", statement_id=statement_id, index=index)
+
+    texts.insert(index, "Åter")
+    assert [(row.position, row.text) for row in draft.statements] == list(enumerate(texts))

@@ -798,6 +798,9 @@ EXAMPLES = {
     "campaign POST /annual-plans/{plan_id}/entries": Example(
         _entry, conflict={"title": "En annan"}
     ),
+    "campaign DELETE /annual-plans/{plan_id}/entries/{entry_id}": Example(
+        path={"entry_id": lambda seeded: seeded.campaign.entry()}, replay="differs"
+    ),
     "campaign PATCH /annual-plans/{plan_id}/entries/{entry_id}": Example(
         _entry_change, path={"entry_id": lambda seeded: seeded.campaign.entry()}, replay="harmless"
     ),

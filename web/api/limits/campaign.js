@@ -73,7 +73,7 @@ export const limits = {
   SeriesRequest: {"unit": {"maxLength": 64}, "kind": {"maxLength": 40}, "title": {"maxLength": 200}, "description": {"maxLength": 5000}, "place": {"maxLength": 200}, "link": {"maxLength": 500}, "closed_reason": {"maxLength": 200}, "capacity": {"min": 1, "max": 100000}, "partners": {"maxItems": 5}, "other_partners": {"maxItems": 20, "items": {"maxLength": 100}}, "areas": {"maxItems": 100}, "count": {"min": 2, "max": 53}},
   SheetReport: {"present": {"maxItems": 1000}, "guests": {"min": 0, "max": 99000}, "version": {"min": 0, "max": 9007199254740991}},
   StatementChange: {"text": {"maxLength": 300}},
-  StatementRequest: {"text": {"maxLength": 300}},
+  StatementRequest: {"text": {"maxLength": 300}, "index": {"min": 0, "max": 40}},
   TakeBackRequest: {"unit": {"maxLength": 64}, "assignees": {"maxItems": 5000, "items": {"maxLength": 64}}},
   TakedownRequest: {"part": {"maxLength": 200}},
   TemplateRequest: {"title": {"maxLength": 200}, "material": {"maxLength": 20000}, "links": {"maxItems": 20}, "unit": {"maxLength": 64}, "kind": {"maxLength": 40}},

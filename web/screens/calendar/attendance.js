@@ -169,6 +169,17 @@ function postAttendance({ id, version }, stored, { present, guests, signatures }
 }
 
 /**
+ * Removing a report deletes the evaluation too, so the report stays if somebody has evaluated the activity since.
+ * @param {{id: string, version: number}} reported
+ */
+async function undoFirstReport(reported) {
+  const path = { activity_id: reported.id };
+  const { grade, worked, improve } = await get("/campaign/activities/{activity_id}", { path });
+  if (grade || worked || improve) return { successMessage: t("activities.report_stays"), isIncomplete: true };
+  await voidAttendance(reported);
+}
+
+/**
  * @param {Sheet} sheet
  * @param {Values} values
  * @param {{activity: Sheet["activity"], attendance: Attendance}} stored What an earlier attempt has stored, if any.
@@ -180,7 +191,7 @@ async function report(sheet, values, stored = { activity: sheet.activity, attend
   return {
     successMessage: t("activities.reported", { count: activity.members + activity.guests }),
     rowId: activity.id,
-    undo: () => (isCorrection ? postAttendance(activity, attendance, recordedOf(sheet)) : voidAttendance(activity)),
+    undo: () => (isCorrection ? postAttendance(activity, attendance, recordedOf(sheet)) : undoFirstReport(activity)),
     stored: { activity, attendance },
   };
 }

@@ -6,7 +6,6 @@
 /** @import { Statement } from "../../features/consultations/statements.js" */
 import { get, patch, post, remove } from "../../api/client.js";
 import { limits } from "../../api/limits/campaign.js";
-import { newId } from "../../api/requests.js";
 import {
   finishOpening,
   readPeriod,
@@ -89,8 +88,8 @@ const reword = (draft, { id, text, origin }) =>
  */
 function takeOut(draft, { id, text, origin }) {
   const path = { consultation_id: draft.id };
-  const undo = () =>
-    post("/campaign/consultations/{consultation_id}/statements", { path, body: { id: newId(), text } });
+  const index = draft.statements.findIndex((statement) => statement.id === id);
+  const undo = () => post("/campaign/consultations/{consultation_id}/statements", { path, body: { id, text, index } });
   return runMutation(async () => {
     await removeStatement(draft, id);
     return origin === "board"

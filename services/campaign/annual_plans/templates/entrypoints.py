@@ -1,10 +1,8 @@
 """The routes for activity templates, with their versions and reviews.
 
 A `template` parameter is normally accessible only to callers in or above the template's unit. Other
-units may read and review it, so some routes add marks to the parameter's type:
-
-- `check_template_visible` replaces the normal access check.
-- `UNLOCKED` loads the row without a lock, in a route that writes only to other rows.
+units may read and review it, so some routes replace the normal access check with
+`check_template_visible`.
 """
 
 from typing import Annotated
@@ -17,7 +15,6 @@ from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
 from infra.service import Service, http
-from infra.transport.api.arguments import UNLOCKED
 from infra.validation.query_strings import Paging
 from infra.validation.schema import EmptyRequest
 from services.campaign.annual_plans.templates import queries, use_cases
@@ -160,7 +157,7 @@ class TemplateEntrypoints(Service):
         self,
         session: Session,
         tree: Tree,
-        template: Annotated[Template, check_template_visible, UNLOCKED],
+        template: Annotated[Template, check_template_visible],
         body: ReviewRequest,
     ) -> TemplateReview:
         """Store a unit's review of a template version, replacing any earlier review."""

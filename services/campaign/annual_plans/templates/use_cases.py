@@ -21,6 +21,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import provided_fields
 from services.campaign.activities.kinds import check_kind
+from services.campaign.annual_plans.models import AnnualPlanEntry
 from services.campaign.annual_plans.templates.models import (
     Template,
     TemplateReview,
@@ -76,13 +77,21 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> Crea
 def add_version(
     session: Session, template: Template, change: VersionChange
 ) -> Created[TemplateVersion]:
-    """Add a version to a locked template. If nothing changes, return the latest version instead."""
+    """Add a version to a locked template. If nothing changes, return the latest version instead.
+
+    A change back to the previous version deletes the latest one, unless something refers to it.
+    """
     latest = get_version(session, template.id, template.version)
-    links = [LinkToMaterial(**link) for link in latest.links]
-    texts = VersionRequest(title=latest.title, material=latest.material, links=links)
+    texts = _texts_of(latest)
     changed_texts = replace(texts, **provided_fields(change))
     if changed_texts == texts:
         return Created(latest, is_new=False)
+    if latest.version > 1 and not _is_in_use(session, latest):
+        previous = get_version(session, template.id, latest.version - 1)
+        if replace(_texts_of(previous), id=changed_texts.id) == changed_texts:
+            session.delete(latest)
+            template.version = previous.version
+            return Created(previous, is_new=False)
     if template.version >= MAX_VERSIONS:
         raise Conflict(
             "too_many_template_versions",
@@ -93,6 +102,21 @@ def add_version(
     session.add(version)
     session.flush()
     return Created(version, is_new=True)
+
+
+def _texts_of(version: TemplateVersion) -> VersionRequest:
+    links = [LinkToMaterial(**link) for link in version.links]
+    return VersionRequest(title=version.title, material=version.material, links=links)
+
+
+def _is_in_use(session: Session, version: TemplateVersion) -> bool:
+    entries = select(AnnualPlanEntry.id).filter_by(
+        template_id=version.template_id, template_version=version.version
+    )
+    reviews = select(TemplateReview.unit).filter_by(
+        template_id=version.template_id, version=version.version
+    )
+    return bool(session.scalar(select(entries.exists() | reviews.exists())))
 
 
 def take_down(session: Session, template: Template, part: str) -> None:

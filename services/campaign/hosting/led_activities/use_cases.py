@@ -79,7 +79,8 @@ class LedActivity:
 
 def select_led(member_id: UUID) -> Select[Activity]:
     recent_condition = Activity.ends_at > clock.now() - SHEET_PERIOD
-    return select(Activity).where(Activity.leader_id == member_id, recent_condition)
+    real_condition = Activity.cancel_reason.is_distinct_from("mistake")
+    return select(Activity).where(Activity.leader_id == member_id, recent_condition, real_condition)
 
 
 def lock_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:

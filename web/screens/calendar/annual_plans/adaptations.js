@@ -97,9 +97,9 @@ function openAdaptationForm(unit, annualPlan, entry) {
     async change(values) {
       const { changes, earlier } = values.diff((all) => ({ ...entryValues(all), material: all.optional("material") }));
       await adapt(unit, entry, changes);
-      // The undo returns the material in all its languages. An entry that was not adapted follows the plan again.
+      // The undo returns the material in all its languages.
       const names = /** @type {(keyof typeof earlier)[]} */ (Object.keys(earlier));
-      const reversal = Object.fromEntries(names.map((name) => [name, entry.adapted_by ? entry[name] : null]));
+      const reversal = Object.fromEntries(names.map((name) => [name, entry[name]]));
       return { successMessage: t("annual_plan.changed"), undo: () => adapt(unit, entry, reversal) };
     },
   });

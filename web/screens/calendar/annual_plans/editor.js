@@ -76,9 +76,12 @@ function beginAnnualPlan(unit, year, earlier) {
   });
 }
 
-/** @param {PlanWithEntries} annualPlan */
-const postPublish = ({ id = "" }) =>
-  post("/campaign/annual-plans/{plan_id}/publish", { path: { plan_id: id }, body: {} });
+/**
+ * A plan that the page has as published gets its earlier day of publication back.
+ * @param {PlanWithEntries} annualPlan
+ */
+const postPublish = ({ id = "", published_at }) =>
+  post("/campaign/annual-plans/{plan_id}/publish", { path: { plan_id: id }, body: { published_at } });
 
 /** @param {PlanWithEntries} annualPlan */
 const postUnpublish = ({ id = "" }) =>

@@ -11,7 +11,7 @@
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Entry, AnnualPlan } from "./entries.js" */
-import { get, getAll, patch, post } from "../../../api/client.js";
+import { get, getAll, patch, post, remove } from "../../../api/client.js";
 import { limits } from "../../../api/limits/campaign.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
@@ -81,8 +81,10 @@ export function addEntry(annualPlan, year) {
       if (!values.text("template_id")) throw new ValidationError({ template_id: t("form.choose") });
       const units = [annualPlan.unit]; // The form always addresses the owner's whole area.
       const body = { id: values.id, ...readEntry(values), units };
-      const entry = await post("/campaign/annual-plans/{plan_id}/entries", { path: { plan_id }, body });
-      return { successMessage: t("annual_plan.added"), undo: () => patchEntry(entry, { withdrawn: true }) };
+      await post("/campaign/annual-plans/{plan_id}/entries", { path: { plan_id }, body });
+      const path = { plan_id, entry_id: body.id };
+      const undo = () => remove("/campaign/annual-plans/{plan_id}/entries/{entry_id}", { path });
+      return { successMessage: t("annual_plan.added"), undo };
     },
     async change(values, first) {
       const { template_id, unit_kind, ...changes } = values.diff(readEntry).changes;

@@ -118,7 +118,7 @@ export function changeTemplate(template) {
     async change(values) {
       const { changes, earlier } = values.diff(readContent);
       await addVersion(template.id, changes);
-      // Versions are never deleted, so the undo adds yet another, with the earlier content.
+      // Given the earlier content, the server deletes the new version, unless a plan or a review has come to use it.
       return { successMessage: t("activities.template.saved"), undo: () => addVersion(template.id, earlier) };
     },
   });

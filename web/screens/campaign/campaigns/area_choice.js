@@ -20,14 +20,15 @@ import { t } from "../texts/index.js";
  * @param {string} unit
  * @param {Campaigns} wanted
  * @param {Campaigns} earlier The server refuses to move an area that somebody else has moved from there.
+ * @param {boolean} is_undo
  */
-function moveAreas(unit, wanted, earlier) {
+function moveAreas(unit, wanted, earlier, is_undo = false) {
   const moves = Object.entries(wanted).map(([area_id, campaign_id = null]) => ({
     area_id,
     campaign_id,
     earlier_campaign_id: earlier[area_id],
   }));
-  return post("/campaign/areas/campaigns", { body: { unit, moves } });
+  return post("/campaign/areas/campaigns", { body: { unit, moves, is_undo } });
 }
 
 /** @param {string} unit */
@@ -74,7 +75,7 @@ export const chooseAreas = (campaignId, unit) =>
         if (hasErrorCode(error, "stale_revision", "invalid")) areas = await fetchAreas(unit);
         throw error;
       });
-      return { successMessage: t("campaigns.areas_saved"), undo: () => moveAreas(unit, earlier, wanted) };
+      return { successMessage: t("campaigns.areas_saved"), undo: () => moveAreas(unit, earlier, wanted, true) };
     }
     openFormDialog({
       title: t("campaigns.choose_areas"),

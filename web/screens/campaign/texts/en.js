@@ -548,6 +548,8 @@ export default {
   "workplaces.none": "There are no workplaces yet. Add the first with “New workplace”.",
   "workplaces.new": "New workplace",
   "workplaces.rename": "Rename",
+  "workplaces.rename_about":
+    "The workplace's conversations and activities get the new name. Activities whose place already has that name join the workplace.",
   "workplaces.name_hint": "Include the town, as in “The hospital, Newtown”.",
   "workplaces.saved": "The workplace is saved.",
   "workplaces.reached": "Reached this year",

@@ -530,6 +530,8 @@ export default {
   "workplaces.none": "Här finns inga arbetsplatser än. Lägg till den första med ”Ny arbetsplats”.",
   "workplaces.new": "Ny arbetsplats",
   "workplaces.rename": "Byt namn",
+  "workplaces.rename_about":
+    "Arbetsplatsens samtal och aktiviteter får det nya namnet. Aktiviteter som redan har det namnet som plats hamnar hos arbetsplatsen.",
   "workplaces.name_hint": "Ta med orten, till exempel ”Sjukhuset, Exempelby”.",
   "workplaces.saved": "Arbetsplatsen är sparad.",
   "workplaces.reached": "Nådda i år",

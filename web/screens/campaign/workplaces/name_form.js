@@ -4,6 +4,7 @@
 import { patch, post, remove } from "../../../api/client.js";
 import { limits } from "../../../api/limits/campaign.js";
 import { openFormDialog } from "../../../ui/form.js";
+import { html } from "../../../ui/html.js";
 import { t } from "../texts/index.js";
 
 /** @type {(fields: Fields, value: string) => unknown} */
@@ -19,13 +20,9 @@ const renderNameField = (fields, value) =>
  * @param {Values} values
  */
 async function saveName(workplace_id, values) {
-  const { changes, earlier } = values.diff((version) => ({ name: version.text("name") }));
-  /** @param {{name?: string}} body */
-  const send = async ({ name }) => {
-    if (name) await patch("/campaign/workplaces/{workplace_id}", { path: { workplace_id }, body: { name } });
-  };
-  await send(changes);
-  return { successMessage: t("workplaces.saved"), undo: () => send(earlier) };
+  const { name } = values.diff((version) => ({ name: version.text("name") })).changes;
+  if (name) await patch("/campaign/workplaces/{workplace_id}", { path: { workplace_id }, body: { name } });
+  return { successMessage: t("workplaces.saved") };
 }
 
 /** @param {string} unit */
@@ -44,10 +41,13 @@ export const addWorkplace = (unit) =>
     change: (values) => saveName(values.id, values),
   });
 
-/** @param {{id: string, name: string}} workplace */
+/**
+ * This has no undo, because an activity whose place already had the new name can no longer be told from the others.
+ * @param {{id: string, name: string}} workplace
+ */
 export const renameWorkplace = ({ id, name }) =>
   openFormDialog({
     title: t("workplaces.rename"),
-    fields: (fields) => renderNameField(fields, name),
+    fields: (fields) => html`${renderNameField(fields, name)}<p class="soft">${t("workplaces.rename_about")}</p>`,
     change: (values) => saveName(id, values),
   });

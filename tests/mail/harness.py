@@ -170,11 +170,11 @@ class MailHarness:
         self.lookups.people[recipient.person_id] = recipient
         return recipient
 
-    def write(self, kind: str = "mailing") -> None:
+    def write(self, kind: str = "mailing", source: str = "campaign") -> None:
         """Store and prepare a message from Malmö to everybody."""
         values: dict[str, Any] = {"unit": "1280", "subject": "Nytt", "text": "Hej"}
         if kind != "mailing":
-            values |= {"source": "campaign", "about_id": self.lookups.details.id}
+            values |= {"source": source, "about_id": self.lookups.details.id}
         if kind in ("mailing", "activity", "course"):
             values["audience"] = AudienceRequest(units=["1280"])
         with self.database.transaction() as session:

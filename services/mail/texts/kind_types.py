@@ -30,6 +30,7 @@ from services.mail.lookups import Lookups
 from services.mail.messages.models import Message
 from services.mail.messages.priorities import OTHER_VISITOR
 from services.mail.texts.contents import Content, ContentReader, Contents
+from services.mail.texts.course_texts import translate_course
 from services.mail.texts.occasions import Occasions, Recipients, skip_cancelled_date
 from services.mail.texts.record_mail import Fetch
 
@@ -221,6 +222,8 @@ class OccasionKind(PersonKind):
         self, reader: ContentReader, message: Message, recipients: Recipients
     ) -> Contents:
         occasions = self._fetch_unless_outdated(reader.lookups, message)
+        if message.source == "training":
+            occasions = [translate_course(course, reader.phrases.language) for course in occasions]
         return self.read(reader, message, occasions, recipients) if occasions else {}
 
     def _fetch_unless_outdated(self, lookups: Lookups, message: Message) -> list[OccasionDetails]:

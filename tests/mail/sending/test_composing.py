@@ -35,6 +35,20 @@ def test_what_only_resembles_an_encoding_arrives_as_written(mail_harness: MailHa
     assert 'mailto:<a href="mailto:a@example.se">' in html
 
 
+def test_course_from_the_programme_is_named_in_each_language(
+    mail_harness: MailHarness, smtp: SmtpServer
+) -> None:
+    people = [mail_harness.person(), mail_harness.person(language="en")]
+    course = replace(mail_harness.lookups.details, title="Medlemsutbildning")
+    mail_harness.lookups.details = course
+    mail_harness.write("confirmation", source="training")
+    mail_harness.send()
+
+    [swedish], [english] = (smtp.received(person.email) for person in people)
+    assert swedish.subject == "Du är anmäld: Medlemsutbildning"
+    assert english.subject == "You are signed up: Member education"
+
+
 def test_message_uses_language_of_each_recipient(
     mail_harness: MailHarness, smtp: SmtpServer
 ) -> None:

@@ -54,6 +54,7 @@ OPEN = {
 
 BY_A_TOKEN_OF_ITS_OWN = {
     "/panel/answers",
+    "/panel/answers/lookup",
     "/interest",
     "/interest/confirm",
     "/interest/invited",

@@ -4,6 +4,8 @@ A link's token is signed for one wave and one unit, and names no member. An answ
 unit's `Tally`, and the token's hash is stored separately, so that the link works only once.
 """
 
+from uuid import UUID
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -43,12 +45,7 @@ def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None
 
     Attempts are not rate-limited, because a token's 128-bit signature cannot be guessed.
     """
-    wave_id = claimed_wave(request.token)
-    # The token does not name its unit, so each unit's signature is tried.
-    units = session.scalars(select(Tally.unit).where(Tally.wave_id == wave_id)).all()
-    unit = signed_unit(vault, request.token, units) if units else None
-    if unit is None:
-        raise NotFound("There is no such token.")
+    wave_id, unit = _verify(session, vault, request.token)
     # Read the wave after taking this lock, which a transaction that closes the wave holds.
     tally = session.get_one(Tally, (wave_id, unit), with_for_update=True)
     is_open = session.get_one(Wave, wave_id).is_open(clock.today())
@@ -58,3 +55,21 @@ def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None
         # answered.
         raise Conflict("panel_token_unusable", "The token has been used, or its wave is not open.")
     tally.add(request)
+
+
+def is_usable(session: Session, vault: Vault, token: str) -> bool:
+    """Return whether an answer with this token would be accepted. Nothing is stored."""
+    wave_id, _ = _verify(session, vault, token)
+    used = select(UsedToken).filter_by(wave_id=wave_id, digest=hash_token(token))
+    return session.get_one(Wave, wave_id).is_open(clock.today()) and not session.scalar(used)
+
+
+def _verify(session: Session, vault: Vault, token: str) -> tuple[UUID, str]:
+    """Return the wave and the unit for which the token was signed, or raise NotFound."""
+    wave_id = claimed_wave(token)
+    # The token does not name its unit, so each unit's signature is tried.
+    units = session.scalars(select(Tally.unit).where(Tally.wave_id == wave_id)).all()
+    unit = signed_unit(vault, token, units) if units else None
+    if wave_id is None or unit is None:
+        raise NotFound("There is no such token.")
+    return wave_id, unit

@@ -92,6 +92,13 @@ class PanelEntrypoints(EntrypointsBase):
         """Close a round of the member survey, and publish its answers as anonymous events."""
         return _with_counts(session, use_cases.close_wave(session, wave))
 
+    @http("POST", "/panel/answers/lookup", None, untraced=True, max_body=2000, writes=False)
+    def get_panel_link(
+        self, session: Session, vault: Vault, body: schemas.PanelLinkRequest
+    ) -> schemas.PanelLink:
+        """Say whether the token from an invitation to the member survey can still be used."""
+        return schemas.PanelLink(is_usable=answers.is_usable(session, vault, body.token))
+
     @http("POST", "/panel/answers", None, untraced=True, max_body=2000)
     def answer_panel(
         self, session: Session, vault: Vault, body: schemas.PanelRequest

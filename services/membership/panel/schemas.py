@@ -60,6 +60,17 @@ class InvitationsResponse(InvitationsRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
+class PanelLinkRequest:
+    token: Annotated[str, Text(max_length=100)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PanelLink:
+    is_usable: bool
+    """False if the link has been used, or its wave is not open. The answer does not say which."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class PanelRequest:
     """An anonymous answer to the member survey, authorised by the token from an invitation."""
 

@@ -888,6 +888,9 @@ EXAMPLES = {
         replay="differs",
     ),
     "membership POST /panel/answers": Example(_panel_answer, replay="differs"),
+    "membership POST /panel/answers/lookup": Example(
+        lambda seeded: {"token": _panel_answer(seeded)["token"]}, replay="harmless"
+    ),
     "membership POST /panel/waves": Example(_wave, conflict={"name": "Hösten"}),
     "membership POST /panel/waves/{wave_id}/close": Example(empty, replay="harmless"),
     "membership POST /panel/waves/{wave_id}/invitations": Example(

@@ -17,6 +17,7 @@ from infra.database import Base, Database
 from infra.localisation import clock
 from infra.validation.query_strings import Paging
 from services.membership.member_details.vault import Vault
+from services.membership.panel.answers import is_usable
 from services.membership.panel.models import QUESTIONS, SampledMember, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.schemas import WaveResponse
@@ -30,6 +31,7 @@ from services.membership.panel.use_cases import (
 )
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.panel import (
+    SIGNER,
     TODAY,
     answer_fields,
     closing_on,
@@ -105,6 +107,25 @@ def test_wave_that_is_closed_after_new_year_counts_once_for_its_own_year(
     assert close_over(database) == 1
     assert close_over(database) == 0
     assert [data["closed_on"] for _, data in published_events(database)] == [str(last_day)] * 10
+
+
+def test_link_is_usable_until_it_is_used_or_its_wave_closes(
+    database: Database, vault: Vault
+) -> None:
+    seed_members(database, vault, 2, "1280")
+    wave = create_wave(database)
+    tokens = draw_tokens(database, wave.id, 2)
+
+    def usable() -> list[bool]:
+        with database.read_only() as session:
+            return [is_usable(session, SIGNER, token) for token in tokens]
+
+    assert usable() == [True, True]
+    submit_answer(database, tokens[0])
+    assert usable() == [False, True]
+    with database.transaction() as session:
+        session.get_one(Wave, wave.id).closed_on = TODAY
+    assert usable() == [False, False]
 
 
 def test_token_error_is_identical_for_reused_early_and_late_tokens(

@@ -142,14 +142,16 @@ def test_member_answers_panel_once(page: Page, embedded: System) -> None:
     assert embedded.call("POST", "membership", path, {"seed": 1, "size": 1}).ok
     (token,) = panel_tokens(embedded.running["membership"], wave_id).values()
     link = f"/svara#p={token}"
-    for choice, count, ending in (("Ja", 5, "Tack för ditt svar"), ("Nej", 4, "Länken är använd")):
-        open_anew(page, link)
+    open_anew(page, link)
+    grades = page.get_by_label("4", exact=True)
+    for choice, count in (("Nej", 4), ("Ja", 5)):
         page.get_by_label(choice, exact=True).check()
-        grades = page.get_by_label("4", exact=True)
         expect(grades).to_have_count(count)
-        for grade in grades.all():
-            grade.check()
-        if choice == "Ja":
-            check_accessibility(page)
-        page.get_by_role("button", name="Skicka").click()
-        expect(page.locator("h1")).to_contain_text(ending)
+    for grade in grades.all():
+        grade.check()
+    check_accessibility(page)
+    page.get_by_role("button", name="Skicka").click()
+    expect(page.locator("h1")).to_contain_text("Tack för ditt svar")
+
+    open_anew(page, link)
+    expect(page.locator("h1")).to_contain_text("Länken är använd")

@@ -41,6 +41,7 @@ export const limits = {
   NotedTask: {"unit": {"maxLength": 64}, "title": {"maxLength": 80}},
   NoticeRequest: {"texts": {"items": {"maxLength": 30000}}},
   OutcomeRequest: {"outcome": {"maxLength": 5000}},
+  PanelLinkRequest: {"token": {"maxLength": 100}},
   PanelRequest: {"token": {"maxLength": 100}, "rewarding": {"min": 1, "max": 5}, "voice_matters": {"min": 1, "max": 5}, "influence_local": {"min": 1, "max": 5}, "influence_regional": {"min": 1, "max": 5}, "influence_national": {"min": 1, "max": 5}},
   PersonSearchRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 200}, "phone": {"maxLength": 40}, "email": {"maxLength": 254}},
   PetitionPatch: {"title": {"maxLength": 200}, "text": {"maxLength": 5000}, "recipient": {"maxLength": 200}, "paper": {"min": 0, "max": 1000000}},

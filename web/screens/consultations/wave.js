@@ -109,8 +109,8 @@ function closeWave({ id, answered }) {
   const title = t("panel.close");
   const message = t(answered < MIN_ANSWERS ? "panel.close_few" : "panel.close_about");
   return confirmAndMutate({ title, message, confirmLabel: title }, async () => {
-    await post("/membership/panel/waves/{wave_id}/close", { path: { wave_id: id }, body: {} });
-    return { successMessage: t("panel.closed") };
+    const closed = await post("/membership/panel/waves/{wave_id}/close", { path: { wave_id: id }, body: {} });
+    return { successMessage: t("panel.closed", { count: closed.answered }) };
   });
 }
 

@@ -89,7 +89,7 @@ export default {
     "Ingen kan svara efter det här, och svaren blir panelens nya siffror under Mål. Det går inte att ångra.",
   "panel.close_few":
     "Färre än tio har svarat, så omgången får inget resultat och svaren tas bort. Det går inte att ångra.",
-  "panel.closed": "Omgången är avslutad.",
+  "panel.closed": { one: "Omgången är avslutad, med {count} svar.", other: "Omgången är avslutad, med {count} svar." },
   "panel.closed_on": "Avslutades",
   "panel.closes_invalid": "Välj en dag som inte har passerat och inte ligger före första dagen.",
   "panel.counting": "Svaren räknas. Resultatet visas här om en liten stund.",

@@ -9,7 +9,7 @@ import { createPanelView } from "./panel.js";
 
 await loadStyles(new URL("answer.css", import.meta.url));
 
-/** The panel's link cannot be looked up. Its length shows that it was cut, before the member has answered in vain. */
+/** A mail program may have added punctuation after the token. */
 const PANEL_TOKEN_LENGTH = 64;
 const MAX_TOKEN_LENGTH = 100;
 
@@ -19,5 +19,5 @@ export default function answer() {
   const consultationToken = getHashParam("r")?.slice(0, MAX_TOKEN_LENGTH);
   const panelToken = getHashParam("p")?.slice(0, PANEL_TOKEN_LENGTH);
   if (consultationToken) return createConsultationView(consultationToken);
-  return panelToken?.length === PANEL_TOKEN_LENGTH ? createPanelView(panelToken) : () => renderEnding("incomplete");
+  return panelToken ? createPanelView(panelToken) : () => renderEnding("incomplete");
 }

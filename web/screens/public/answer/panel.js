@@ -2,12 +2,13 @@
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { Ending } from "./ending.js" */
-import { post } from "../../../api/client.js";
+import { lookUp, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { t } from "../../../texts/public/index.js";
 import { Form } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { card, page } from "../../../ui/layout.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { renderEnding } from "./ending.js";
 
 const GRADED = /** @type {const} */ (["voice_matters", "influence_local", "influence_regional", "influence_national"]);
@@ -47,8 +48,24 @@ async function sendAnswers(token, values) {
   }
 }
 
+/**
+ * Returns why the link cannot be used, or null if it can.
+ * @param {string} token
+ * @returns {Promise<{ending: Ending | null}>}
+ */
+async function checkLink(token) {
+  try {
+    const { is_usable } = await lookUp("/membership/panel/answers/lookup", { body: { token }, token: null });
+    return { ending: is_usable ? null : "used" };
+  } catch (error) {
+    if (hasErrorCode(error, "not_found")) return { ending: "incomplete" };
+    throw error;
+  }
+}
+
 /** @param {string} token */
 export function createPanelView(token) {
+  const link = createStaticResource(() => checkLink(token));
   /** @type {Ending | undefined} */
   let end;
   const save = async (/** @type {Values} */ values) => {
@@ -56,5 +73,9 @@ export function createPanelView(token) {
   };
   const form = new Form({ submitLabel: t("meet.send"), fields: renderQuestions, save });
   const heading = { title: t("answer.panel.title"), subtitle: t("answer.panel.about") };
-  return () => (end ? renderEnding(end) : page(heading, html`<div class="panel">${card({}, form.render())}</div>`));
+  const renderForm = () => html`<div class="panel">${card({}, form.render())}</div>`;
+  return () => {
+    const ending = end ?? link.value?.ending;
+    return ending ? renderEnding(ending) : page(heading, renderResource(link, renderForm));
+  };
 }

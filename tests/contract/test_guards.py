@@ -43,6 +43,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "draft_from_proposals extend_consultation send_fee_reminder "
         "set_petition_picture set_target set_target_parts set_unit_picture "
         "stop_message unpublish_annual_plan void_device_reports withdraw_consultation "
+        "undo_target_change "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
     Guards(needs_recent_passkey=False, change_log_retention="short"): (
@@ -50,6 +51,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "change_member confirm_member end_role merge_member start_role void_merge void_role "
         # Everyday work.
         "answer_host_offer set_template_hosting "
+        "delete_annual_plan_entry restore_completion "
         "choose_campaign_areas end_canvass import_areas void_area_import "
         "report_session revert_series void_completions withdraw_offers "
         "adapt_annual_plan_entry add_annual_plan_entry add_statement add_task add_template "

@@ -70,6 +70,7 @@ THINGS = re.compile(
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|role|series"
     r"|departure_request"
     r"|session|signup|first_signup|statement|task|template|wave|plan|about)_id"
+    r"|(completion|earlier_offer|save)_id"
     r"|id|corrects|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""
@@ -85,6 +86,7 @@ NO_PERSON = {
     **dict.fromkeys(
         (
             "metrics baseline.set_by",
+            "metrics replaced_setting.set_by",
             "metrics target.set_by",
             "metrics target_change.changed_by",
         ),

@@ -129,8 +129,7 @@ async function recordConversations(values, memberIds) {
   const saved = items.filter((_, index) => results[index]?.status !== "rejected");
   if (!saved.length) {
     // A refusal of the session applies to every member, and any other says that the training is not owed.
-    const error = results[0]?.error;
-    const isOver = error?.code === "invalid" && "session_id" in (error.errors ?? {});
+    const isOver = results.some(({ type, errors }) => errors?.session_id && type !== "training_not_owed");
     throw new ValidationError({
       session_id: isOver ? t("invite.over") : t("courses.not_owed", { count: items.length }),
     });

@@ -113,7 +113,8 @@ export default {
   "activities.remove_report": "Remove the report",
   "activities.remove_report_about":
     "The activity no longer counts towards the goals, and its attendance and evaluation are deleted. You can then report it again, move it or cancel it.",
-  "activities.report_stays": "The attendance stays, because somebody has evaluated the activity since. You can still correct it.",
+  "activities.report_stays":
+    "The attendance stays, because somebody has evaluated the activity since. You can still correct it.",
   "activities.report_removed": "The report was removed.",
   "activities.reported": "Saved: {count} came.",
   "activities.restore": "Restore the activity",

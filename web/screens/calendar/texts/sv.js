@@ -116,7 +116,8 @@ export default {
   "activities.remove_report": "Ta bort rapporten",
   "activities.remove_report_about":
     "Mötet räknas inte längre i målen, och närvaron och utvärderingen raderas. Sedan kan du rapportera det igen, flytta det eller ställa in det.",
-  "activities.report_stays": "Närvaron står kvar, eftersom någon har utvärderat aktiviteten sedan dess. Du kan fortfarande rätta den.",
+  "activities.report_stays":
+    "Närvaron står kvar, eftersom någon har utvärderat mötet sedan dess. Du kan fortfarande rätta den.",
   "activities.report_removed": "Rapporten är borttagen.",
   "activities.reported": "Sparat: {count} kom.",
   "activities.restore": "Återställ mötet",

@@ -531,7 +531,7 @@ export default {
   "workplaces.new": "Ny arbetsplats",
   "workplaces.rename": "Byt namn",
   "workplaces.rename_about":
-    "Arbetsplatsens samtal och aktiviteter får det nya namnet. Aktiviteter som redan har det namnet som plats hamnar hos arbetsplatsen.",
+    "Arbetsplatsens samtal och möten får det nya namnet. Möten som redan har det namnet som plats hamnar hos arbetsplatsen.",
   "workplaces.name_hint": "Ta med orten, till exempel ”Sjukhuset, Exempelby”.",
   "workplaces.saved": "Arbetsplatsen är sparad.",
   "workplaces.reached": "Nådda i år",

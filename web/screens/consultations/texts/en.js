@@ -90,7 +90,10 @@ export default {
     "Nobody can answer after this, and the answers become the panel's new figures under Goals. This cannot be undone.",
   "panel.close_few":
     "Fewer than ten have answered, so the wave gets no result and its answers are deleted. This cannot be undone.",
-  "panel.closed": { one: "The wave is closed, with {count} answer.", other: "The wave is closed, with {count} answers." },
+  "panel.closed": {
+    one: "The wave is closed, with {count} answer.",
+    other: "The wave is closed, with {count} answers.",
+  },
   "panel.closed_on": "Closed",
   "panel.closes_invalid": "Choose a day that has not passed and is not before the first day.",
   "panel.counting": "The answers are being counted. The result appears here in a moment.",

@@ -186,5 +186,7 @@ def _is_full(session: Session, course_session: CourseSession) -> bool:
 
 def erase_changes(session: Session, member_ids: Collection[UUID]) -> None:
     """Delete the changes of these members' enrolments, which would link them to completions."""
-    theirs = select(Enrolment.id).where(Enrolment.member_id.in_(member_ids))
+    theirs = select(Enrolment.id).where(
+        Enrolment.member_id.in_(member_ids) | Enrolment.recorded_for.in_(member_ids)
+    )
     session.execute(delete(EnrolmentChange).where(EnrolmentChange.enrolment_id.in_(theirs)))

@@ -6,7 +6,7 @@ from alembic import op
 from infra.database.migrations.operations import INSTANT
 
 revision = "enrolment_change"
-down_revision = "from_format_1"
+down_revision = "set_aside_enrolments"
 
 
 def upgrade() -> None:

@@ -133,8 +133,7 @@ class Trial:
         self._user.plan(self._undo_routes)
         undone = self._outcome(self._user.press(self._user.in_toast(UNDO)))
         self._expect_success(undone, self._undo_routes)
-        if ONLY_UNDOS:
-            self._expect_no_remains(screen, undone.view)
+        self._expect_no_remains(screen, undone.view)
         return done, undone
 
     def _run_with_double_taps(self, done: Outcome, undone: Outcome | None) -> None:

@@ -33,8 +33,8 @@ CHAIR_SCOPES = "me membership:read membership:write membership:personal membersh
 
 
 def token_of(subject: str, unit: str = "1280", scopes: str = WRITING) -> str:
-    """Return a signed token for the given subject."""
-    return Tokens(Secrets(token_key=TOKEN_KEY)).sign(subject, scopes, unit, 3600)
+    """Return a signed token for the given subject. It outlasts a run, so it can be a constant."""
+    return Tokens(Secrets(token_key=TOKEN_KEY)).sign(subject, scopes, unit, 86400)
 
 
 def token_of_role(role: str, unit: str = "1280") -> str:

@@ -20,7 +20,8 @@ from infra.validation.schema import EmptyRequest
 from services.membership.joining.interest_schemas import DiscardRequest
 from services.membership.joining.prospects.schemas import ReplacingAskRequest
 from services.membership.member_details import identities
-from services.membership.member_details.permissions import OptionalPurpose
+from services.membership.member_details.permissions import OptionalPurpose, RequiredPurpose
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.schemas import RevisedMemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.call_notes import (
@@ -31,11 +32,14 @@ from services.membership.register.call_notes import (
 )
 from services.membership.register.departure_undo import VoidDeparturesRequest
 from services.membership.register.departures import DepartureRequest, DeparturesRequest
+from services.membership.register.fees.payments import FeeRequest
 from services.membership.register.joining_by_phone import JoinAfterCallRequest
 from services.membership.register.moves import TransferRequest
 from services.membership.roles.successions import SuccessionRequest
 from services.membership.service import MembershipService
-from tests.membership.factories.members import JOINED, seed_member
+from tests.membership.factories.calls import call_member
+from tests.membership.factories.held_roles import create_role, role_request
+from tests.membership.factories.members import JOINED, seed_member, stored_member
 
 ID = uuid4()
 ASK = ReplacingAskRequest(asked_on=JOINED, by="1", answer="joined")
@@ -90,6 +94,43 @@ def test_call_notes_lock_both_members_before_their_other_rows(
         service.record_member_call(member_id, notes)
 
     assert locks == ["tree", "Member", "HeldRole"]
+
+
+def test_voiding_a_role_locks_the_member_before_their_roles(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    held_role = create_role(database, role_request(seed_member(database, vault))).value
+
+    with service_noting_locks(database, monkeypatch) as (service, locks):
+        service.void_role(held_role.id, EmptyRequest())
+
+    assert locks == ["Member", "HeldRole", "HeldRole"]
+
+
+def test_voiding_a_call_locks_the_member_before_the_call(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    member_id = seed_member(database, vault)
+    call = call_member(database, member_id, "reached")
+
+    with service_noting_locks(database, monkeypatch) as (service, locks):
+        service.void_member_call(member_id, VoidCallNotes(call_id=call.id))
+
+    assert locks == ["Member", "MemberCall"]
+
+
+def test_taking_back_a_payment_locks_the_member_before_their_merges(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    member_id = seed_member(database, vault, paid_until=JOINED)
+    removal = FeeRequest(paid_until=None, revision=revision_of(stored_member(database, member_id)))
+
+    with service_noting_locks(database, monkeypatch) as (service, locks):
+        service.vaults = Mock(open=lambda *_: vault)
+        service.set_fee(member_id, removal, RequiredPurpose(purpose="Avgift"))
+
+    assert locks == ["Member", "MergeDetails"]
+    assert stored_member(database, member_id).paid_until is None
 
 
 @contextmanager

@@ -34,7 +34,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import event_handler, http, internal_rpc, timer
 from infra.validation.query_strings import Paging, UnitQuery
-from infra.validation.schema import EmptyRequest
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.mail.dependencies import MailBase
 from services.mail.mailings import (
     audiences,
@@ -167,10 +167,13 @@ class MailingEntrypoints(MailBase):
     @http("POST", "/fee-reminders", "membership:fees", needs_recent_passkey=False)
     def send_fee_reminder(
         self, tree: Tree, body: fee_reminders.FeeReminderRequest
-    ) -> Created[schemas.MessageResponse]:
+    ) -> Created[fee_reminders.StartedFeeReminder]:
         """Start reminding the members in a unit and below it whose fee is overdue."""
-        preview = self._preview_reminder(tree, body.unit)
-        return self._create(tree, fee_reminders.new_reminder(body, preview))
+        preview = self._preview_reminder(tree, body.unit, body.id)
+        created = self._create(tree, fee_reminders.new_reminder(body, preview))
+        audience = from_attributes(fee_reminders.FeeReminderAudience, preview)
+        started = fee_reminders.StartedFeeReminder(**vars(created.value), audience=audience)
+        return Created(started, is_new=created.is_new)
 
     @http("GET", "/me/mailings", "me")
     def list_my_mailings(self, tree: Tree) -> Page[news.OwnMailing]:
@@ -309,10 +312,12 @@ class MailingEntrypoints(MailBase):
             response = queries.describe_messages(session, [created.value])[0]
             return Created(response, is_new=created.is_new)
 
-    def _preview_reminder(self, tree: Tree, unit: str) -> fee_reminders.FeeReminderPreview:
+    def _preview_reminder(
+        self, tree: Tree, unit: str, own_id: UUID | None = None
+    ) -> fee_reminders.FeeReminderPreview:
         party = self.lookups().party_name(self.settings.mail.party)
         name = PHRASES[DEFAULT_LANGUAGE].format_unit(party, tree.check_known(unit))
-        return fee_reminders.preview_reminder(self.database, self.lookups(), unit, name)
+        return fee_reminders.preview_reminder(self.database, self.lookups(), unit, name, own_id)
 
     def _uses_local_mailbox(self) -> bool:
         return mailbox_path(self.settings) is not None

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
+from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -24,10 +25,16 @@ from infra.database.idempotent_create import digest
 from infra.localisation import clock
 from infra.validation.fields import MAX_LINE_LENGTH, NewId, Text, UnitCode
 from services.mail.lookups import Lookups, debtor_pages
+from services.mail.mailings.schemas import MessageResponse
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import TO_DEBTORS_CONDITION, Message, new_message
 from services.mail.preferences.preferences import unsubscribed
-from services.mail.preferences.reminder_limit import INTERVAL, count_unwarned, last_reminded
+from services.mail.preferences.reminder_limit import (
+    INTERVAL,
+    ORDERED_CONDITION,
+    count_unwarned,
+    last_reminded,
+)
 from services.mail.texts.kinds import FEE_REMINDER
 from services.mail.texts.templates import render, template_for, with_payment_link
 from services.mail.to_do.to_dos import ToDo
@@ -40,11 +47,31 @@ class FeeReminderRequest:
 
 
 @dataclass(kw_only=True)
-class FeeReminderPreview:
-    """What a reminder would say, and what it would do for the members whose fee is overdue.
+class FeeReminderAudience:
+    """What a reminder does for the members whose fee is overdue.
 
-    `recipients` would get an e-mail, and `letters` a letter. It skips the `unsubscribed`, those
+    `recipients` get an e-mail, and `letters` a letter. It skips the `unsubscribed`, those
     `reminded` within 30 days, and the `stale`, whose branch has recorded no fee for 45 days.
+    """
+
+    recipients: int = 0
+    letters: int = 0
+    unsubscribed: int = 0
+    reminded: int = 0
+    stale: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class StartedFeeReminder(MessageResponse):
+    """A reminder that has been accepted for sending, and whom it reaches as things stand."""
+
+    audience: FeeReminderAudience
+
+
+@dataclass(kw_only=True)
+class FeeReminderPreview(FeeReminderAudience):
+    """What a reminder would say, and the counts of the `FeeReminderAudience` that it would have.
+
     `is_due` is true if somebody awaits their first reminder, or the one before they lapse.
 
     Of the lapsed members whose memberships can be ended, `lapsed_unreminded` have been sent no
@@ -54,11 +81,6 @@ class FeeReminderPreview:
 
     subject: Annotated[str, Text(max_length=10_000)]
     text: Annotated[str, Text(max_length=100_000)]
-    recipients: int = 0
-    letters: int = 0
-    unsubscribed: int = 0
-    reminded: int = 0
-    stale: int = 0
     is_due: bool = False
     # These three are for an officer who is about to end lapsed memberships. Suppose that Anna was
     # never e-mailed, Bo got his last reminder 10 days ago, and Eva 40 days ago. Then Anna is
@@ -73,8 +95,13 @@ SEVERAL_PAGES = 0
 
 
 def preview_reminder(
-    database: Database, lookups: Lookups, unit: str, unit_name: str = ""
+    database: Database,
+    lookups: Lookups,
+    unit: str,
+    unit_name: str = "",
+    own_id: UUID | None = None,
 ) -> FeeReminderPreview:
+    """The reminder `own_id` counts as not yet sent, so a repeated request gets the same counts."""
     pages = list(debtor_pages(lookups, [unit]))
     with database.read_only() as session:
         template = template_for(session, FEE_REMINDER.name, DEFAULT_LANGUAGE)
@@ -82,7 +109,7 @@ def preview_reminder(
         text = with_payment_link(text, pages[0].fee.payment_link, DEFAULT_LANGUAGE)
         preview = FeeReminderPreview(subject=subject, text=text)
         for page in pages:
-            _add_debtors(session, preview, page)
+            _add_debtors(session, preview, page, own_id)
             _add_lapsed(session, preview, page)
     return preview
 
@@ -115,9 +142,11 @@ def _is_being_prepared(session: Session, units: Sequence[str]) -> bool:
     return session.scalar(unprepared.where(Message.unit.in_(units))) is not None
 
 
-def _add_debtors(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
+def _add_debtors(
+    session: Session, preview: FeeReminderPreview, page: DebtorPage, own_id: UUID | None = None
+) -> None:
     """Count each debtor on the page by what a reminder would do for them now."""
-    last_times = last_reminded(session, page.ids)
+    last_times = last_reminded(session, page.ids, ORDERED_CONDITION & (Message.id != own_id))
     reachable = set(page.reachable)
     opted_out = unsubscribed(session, FEE_REMINDER.choice, reachable)
     preview.stale += page.stale

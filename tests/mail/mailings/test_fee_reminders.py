@@ -206,6 +206,24 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
         assert mail.post("mail", f"/messages/{message_id}/resend", {})["recipients"] == 0
 
 
+def test_answer_says_whom_the_reminder_reaches_also_when_it_is_repeated(mail: MailSystem) -> None:
+    unit = unused_branch()
+    mail.join(unit, paid_until=str(clock.today()))
+    mail.join(unit)
+    mail.join(unit, email=None)
+    mail.settle()
+    nobody = {"recipients": 0, "letters": 0, "unsubscribed": 0, "reminded": 0, "stale": 0}
+    request = {"id": str(uuid4()), "unit": unit}
+
+    first = mail.post("mail", "/fee-reminders", request)
+    assert mail.result(first["id"])["sent", None] == 1
+    repeated = mail.post("mail", "/fee-reminders", request)
+    another = mail.post("mail", "/fee-reminders", {"unit": unit})
+
+    assert first["audience"] == repeated["audience"] == nobody | {"recipients": 1, "letters": 1}
+    assert another["audience"] == nobody | {"reminded": 2}
+
+
 def test_old_records_ask_for_payments_instead_of_a_reminder(mail_harness: MailHarness) -> None:
     lookups = Mock()
     lookups.debtor_page.return_value = Mock(ids=[], reachable=[], to_end=[], next=None, stale=3)

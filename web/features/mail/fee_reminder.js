@@ -5,7 +5,7 @@ import { get, post } from "../../api/client.js";
 import { programme } from "../../texts/programme.js";
 import { openDialog } from "../../ui/dialog.js";
 import { openFormDialog } from "../../ui/form.js";
-import { html, nothing } from "../../ui/html.js";
+import { html } from "../../ui/html.js";
 import { runMutation } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
@@ -14,11 +14,24 @@ const NOT_MAILED = /** @type {const} */ (["letters", "reminded", "unsubscribed",
 /** @param {Unit} unit */
 export const previewReminder = (unit) => get("/mail/fee-reminders/preview", { query: { unit: unit.code } });
 
+/** @param {Mail["FeeReminderAudience"]} audience */
+const describeNotMailed = (audience) =>
+  NOT_MAILED.filter((name) => audience[name]).map((name) => t(`fee_reminder.${name}`, { count: audience[name] }));
+
+/** @param {Mail["FeeReminderAudience"]} audience */
+function describeResult(audience) {
+  const { recipients, letters } = audience;
+  const notMailed = describeNotMailed(audience);
+  const withoutEmail = t(letters ? "fee_reminder.done_letters" : "fee_reminder.nobody");
+  const outcome = recipients ? t("fee_reminder.done", { count: recipients }) : withoutEmail;
+  return { successMessage: [outcome, ...notMailed].join(" "), isIncomplete: !recipients || notMailed.length > 0 };
+}
+
 /** @param {Mail["FeeReminderPreview"]} preview */
 const describe = (preview) => html`
   <p><b>${preview.recipients || preview.letters ? t("mailings.will_get", { count: preview.recipients }) : t("fee_reminder.nobody")}</b></p>
   <p class="soft">${t("fee_reminder.about", { count: programme.fees.grace_days })}</p>
-  ${NOT_MAILED.map((name) => (preview[name] ? html`<p>${t(`fee_reminder.${name}`, { count: preview[name] })}</p>` : nothing))}`;
+  ${describeNotMailed(preview).map((sentence) => html`<p>${sentence}</p>`)}`;
 
 /** @param {Unit} unit */
 export const openReminder = (unit) =>
@@ -35,8 +48,8 @@ export const openReminder = (unit) =>
       fields: () =>
         html`${describe(preview)}<div class="text-panel"><b>${preview.subject}</b><br>${preview.text}</div>`,
       save: async ({ id }) => {
-        await post("/mail/fee-reminders", { body: { id, unit: unit.code } });
-        return { successMessage: t(preview.letters ? "fee_reminder.done_letters" : "fee_reminder.done") };
+        const { audience } = await post("/mail/fee-reminders", { body: { id, unit: unit.code } });
+        return describeResult(audience);
       },
     });
   });

@@ -2,8 +2,11 @@
 
 export default {
   "fee_reminder.about": "It goes to those whose fee has been unpaid for more than {count} days.",
-  "fee_reminder.done": "The reminder is on its way.",
-  "fee_reminder.done_letters": "The reminder is ready, but its letters must be printed under Mailings.",
+  "fee_reminder.done": {
+    one: "The reminder is on its way to {count} member.",
+    other: "The reminder is on its way to {count} members.",
+  },
+  "fee_reminder.done_letters": "The reminder is ready, but only as letters.",
   "fee_reminder.letters":
     "{count} cannot be reached by e-mail. Ask whoever sends your mailings to print the letters, under Mailings.",
   "fee_reminder.reminded": "Already reminded in the last 30 days: {count}.",

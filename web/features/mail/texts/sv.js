@@ -2,8 +2,11 @@
 
 export default {
   "fee_reminder.about": "Påminnelsen går till dem vars avgift har varit obetald i mer än {count} dagar.",
-  "fee_reminder.done": "Påminnelsen är på väg.",
-  "fee_reminder.done_letters": "Påminnelsen är klar, men breven behöver skrivas ut under Utskick.",
+  "fee_reminder.done": {
+    one: "Påminnelsen är på väg till {count} medlem.",
+    other: "Påminnelsen är på väg till {count} medlemmar.",
+  },
+  "fee_reminder.done_letters": "Påminnelsen är klar, men bara som brev.",
   "fee_reminder.letters":
     "{count} går inte att nå med mejl. Be den som sköter era utskick att skriva ut breven, under Utskick.",
   "fee_reminder.reminded": "Redan påminda de senaste 30 dagarna: {count}.",

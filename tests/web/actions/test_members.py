@@ -94,19 +94,35 @@ def test_details(trial, page, member):
     trial(member, fill, "Spara", edit, history=history)
 
 
+def save_and_confirm(page):
+    press(page, "Spara")
+    # A repetition of the same change is not asked about again.
+    if len(User(page).rest().dialogs) > 1:
+        press(page, "Ändra uppgifterna")
+
+
 @pytest.mark.action(f"{PERSON}details:openDetailsForm:change", undo=False)
 def test_new_email_address(trial, page, member):
     def fill():
         press(page, "Ändra: Uppgifter")
         page.get_by_label("E-post").fill("siv.ek@example.se")
 
-    def save():
-        press(page, "Spara")
-        # A repetition of the same change is not asked about again.
-        if len(User(page).rest().dialogs) > 1:
-            press(page, "Ändra uppgifterna")
-
+    save = partial(save_and_confirm, page)
     trial(member, fill, save, no_edit="The case of the other details edits this form.")
+
+
+@pytest.mark.action(f"{PERSON}details:openDetailsForm:change", undo=False)
+def test_another_union(trial, page, embedded):
+    sign_in(page, embedded)
+    union = {"organisation": "Kommunal", "consent_at": "2024-06-01T12:00:00Z"}
+    url = f"/members/{add_member(embedded, '1280', 'Siv Ek', union=union)}"
+
+    def fill():
+        press(page, "Ändra: Uppgifter")
+        page.get_by_role("textbox", name="Fackförbund").fill("Seko")
+
+    save = partial(save_and_confirm, page)
+    trial(url, fill, save, no_edit="The case of the other details edits this form.")
 
 
 @pytest.mark.action(f"{PERSON}membership:openMoveForm:save")

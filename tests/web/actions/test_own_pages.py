@@ -60,6 +60,18 @@ def test_background(trial, page, member):
     trial(DETAILS, fill, "Spara", lambda: page.get_by_label("Födelsedag").fill("1989"))
 
 
+@pytest.mark.action(f"{ME}/details:changeBackground:change", undo=False)
+def test_removing_the_union(trial, page, member):
+    union = {"organisation": "Kommunal", "consent_at": "2024-06-01T12:00:00Z"}
+    ok(member.call("PATCH", "membership", "/me", {"union": union}))
+
+    def fill():
+        press(page, "Ålder, kön och fack")
+        page.get_by_role("textbox", name="Fackförbund").clear()
+
+    trial(DETAILS, fill, "Spara", no_edit="The case of the background edits this form.")
+
+
 @pytest.mark.action(f"{ME}/address:changeEmailAddress:change")
 def test_code_for_a_new_address(trial, page, member):
     def fill():

@@ -70,9 +70,7 @@ def test_member_reaches_mentor_officer_and_branch(page: Page, embedded: System) 
     check_accessibility(page)
 
 
-def test_switch_and_its_undo_keep_choices_that_the_page_has_not_seen(
-    page: Page, embedded: System
-) -> None:
+def test_switch_keeps_choices_that_the_page_has_not_seen(page: Page, embedded: System) -> None:
     member = sign_in(page, embedded, "member", unused_branch())
     ok(member.call("PATCH", "membership", "/me/visibility", SHOWS_PHONE))
     page.goto("/me/details")
@@ -85,9 +83,8 @@ def test_switch_and_its_undo_keep_choices_that_the_page_has_not_seen(
     page.get_by_role("switch", name="Visa min e-postadress").click()
     expect(page.get_by_role("switch", name="Visa min e-postadress")).to_be_checked()
     expect(phone).not_to_be_checked()
-    click(page, "Ångra")
-    expect_toast(page, "Ångrat")
-    expect(phone).not_to_be_checked()
+    expect_toast(page, "Ditt val är sparat")
+    expect(page.get_by_role("button", name="Ångra")).to_have_count(0)
 
     ok(member.call("PATCH", "membership", "/me/willingness", {"tasks": True, "offices": False}))
     page.get_by_role("switch", name="Förtroendeuppdrag").click()

@@ -51,7 +51,7 @@ const patchMe = (changes, replaced) =>
   });
 
 /**
- * Saves the fields that the member has changed.
+ * Saves the fields that the member has changed. Replacing or removing a union ends its consent, which no undo returns.
  *
  * @param {Values} values
  * @param {(values: Values) => Changes} toBody
@@ -66,7 +66,7 @@ async function saveChanges(values, toBody) {
       interests: earlier.interests && interests,
       competences: earlier.competences && competences,
     });
-  return { successMessage: t("me.saved"), undo: Object.keys(earlier).length ? undo : undefined };
+  return { successMessage: t("me.saved"), undo: Object.keys(earlier).length && !earlier.union ? undo : undefined };
 }
 
 /**

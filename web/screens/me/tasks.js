@@ -108,7 +108,8 @@ export function createWillingnessCard() {
         onChange: () =>
           runMutation(async () => {
             await save({ [name]: !stored[name] });
-            return { successMessage: t("me.choice_saved"), undo: () => save({ [name]: stored[name] }) };
+            // Switching back is no undo: it is stored as a new answer, under the present privacy notice.
+            return { successMessage: t("me.choice_saved") };
           }),
       })),
     );

@@ -7,14 +7,14 @@ import { runMutation } from "../../ui/mutation.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { t } from "./texts/index.js";
 
-/** @param {boolean} agreed */
-const save = (agreed) => put("/membership/me/union-contact", { body: { agreed } });
-
-/** @param {boolean} agreed */
+/**
+ * There is no undo, because a consent that is given again is a new one, with its own day and privacy notice.
+ * @param {boolean} agreed
+ */
 const choose = (agreed) =>
   runMutation(async () => {
-    await save(agreed);
-    return { successMessage: t("union.me.saved"), undo: () => save(!agreed) };
+    await put("/membership/me/union-contact", { body: { agreed } });
+    return { successMessage: t("union.me.saved") };
   });
 
 export function createUnionCard() {

@@ -59,15 +59,16 @@ export function shownMember(member) {
  * @param {Values} values
  * @param {(values: Values) => T} toBody
  * @param {(body: Partial<T> & {revision: string}) => Promise<{revision: string}>} send
- * @param {{fields: string[], question: Question}} [final] A change of these fields has no undo, and so is asked about.
+ * @param {{fields: string[], question: Question}[]} [finals] A change of these fields has no undo, and so is asked about.
  * @returns {Promise<MutationResult | undefined>}
  */
-export async function saveChanges(shown, values, toBody, send, final) {
+export async function saveChanges(shown, values, toBody, send, finals = []) {
   const { changes, earlier } = values.diff(toBody);
-  const isFinal = (/** @type {object} */ changed) => final?.fields.some((name) => name in changed);
-  if (final && isFinal(changes) && !(await confirm(final.question))) throw new CancelledError();
+  /** @param {object} changed */
+  const finalsIn = (changed) => finals.filter(({ fields }) => fields.some((name) => name in changed));
+  for (const { question } of finalsIn(changes)) if (!(await confirm(question))) throw new CancelledError();
   if (Object.keys(changes).length) await shown.send((revision) => send({ ...changes, revision }));
   if (!Object.keys(earlier).length) return;
-  if (isFinal(earlier)) return { successMessage: t("person.saved") };
+  if (finalsIn(earlier).length) return { successMessage: t("person.saved") };
   return { successMessage: t("person.saved"), undo: () => send({ ...earlier, revision: shown.revision }) };
 }

@@ -206,11 +206,17 @@ function openDetailsForm(member, vocabulary) {
       competences: checkedInStoredOrder(competences, values.all("competences")),
     };
   }
-  const question = {
-    title: t("person.sign_in_ask"),
-    message: t("person.sign_in_about"),
+  /** @param {"sign_in" | "union"} topic */
+  const questionAbout = (topic) => ({
+    title: t(`person.${topic}_ask`),
+    message: t(`person.${topic}_about`),
     confirmLabel: t("person.change_anyway"),
-  };
+  });
+  const finals = () => [
+    { fields: member.sign_in_fields, question: questionAbout("sign_in") },
+    // The record of a consent goes with its union, and an officer cannot enter the notice that the member saw.
+    { fields: shown.person.personal?.union ? ["union"] : [], question: questionAbout("union") },
+  ];
   return openFormDialog({
     title: t("person.change_details"),
     isWide: true,
@@ -222,6 +228,6 @@ function openDetailsForm(member, vocabulary) {
       return html`${personal ? renderRegistrarFields(fields, shown.person, personal) : nothing}
         ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`;
     },
-    change: (values) => saveChanges(shown, values, toBody, sendPatch, { fields: member.sign_in_fields, question }),
+    change: (values) => saveChanges(shown, values, toBody, sendPatch, finals()),
   });
 }

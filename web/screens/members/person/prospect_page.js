@@ -80,7 +80,7 @@ function openDetailsForm(prospect, vocabulary) {
     limits: limits.ProspectPatch,
     fields: (fields) => html`${renderContactFields(fields, shown.person.to_call?.contact ?? {})}
       ${vocabulary.field(fields, "interests", shown.person.interests)}`,
-    change: (values) => saveChanges(shown, values, toBody, sendPatch, { fields: ["email"], question }),
+    change: (values) => saveChanges(shown, values, toBody, sendPatch, [{ fields: ["email"], question }]),
   });
 }
 

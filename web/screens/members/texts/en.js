@@ -526,6 +526,9 @@ export default {
   "person.change": "Change",
   "person.change_details": "Change details",
   "person.change_anyway": "Change the details",
+  "person.union_ask": "Change or remove the member's union?",
+  "person.union_about":
+    "The record of the member's earlier consent is deleted. To enter that union again, you need a new consent.",
   "person.sign_in_ask": "Change what the member signs in with?",
   "person.sign_in_about":
     "The member is signed out, and cannot answer the consultations that are open now. A notice goes to the address from before the change. This cannot be undone.",

@@ -535,6 +535,9 @@ export default {
   "person.change": "Ändra",
   "person.change_details": "Ändra uppgifter",
   "person.change_anyway": "Ändra uppgifterna",
+  "person.union_ask": "Ändra eller ta bort medlemmens fackförbund?",
+  "person.union_about":
+    "Uppgiften om medlemmens tidigare samtycke raderas. För att skriva in samma förbund igen behöver du ett nytt samtycke.",
   "person.sign_in_ask": "Ändra det som medlemmen loggar in med?",
   "person.sign_in_about":
     "Medlemmen loggas ut, och kan inte svara i de rådslag som är öppna nu. Ett besked går till den adress som gäller före ändringen. Det går inte att ångra.",

@@ -11,6 +11,7 @@ from PIL import Image
 from infra.localisation.clock import today
 from tests.access.client import ok
 from tests.support.secret_mail import signature_code_sent_to
+from tests.web.actions.harness.user import User
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press_action
 from tests.web.menus import choose_more
@@ -66,12 +67,30 @@ def test_new_petition(trial, page):
 
 
 @pytest.mark.action(SCREENS + "forms:openChangeForm:change")
-def test_change_petition(trial, page, url):
+def test_change_last_day(trial, page, url):
+    def set_last_day(days):
+        field(page, "Sista dag").fill(str(today() + timedelta(days=days)))
+
+    def fill():
+        choose_more(page, "Ändra uppropet")
+        set_last_day(40)
+
+    trial(url, fill, "Spara", lambda: set_last_day(50))
+
+
+@pytest.mark.action(SCREENS + "forms:openChangeForm:change", undo=False)
+def test_reword_petition(trial, page, url):
     def fill():
         choose_more(page, "Ändra uppropet")
         field(page, "Krav").fill("Behåll tåget")
 
-    trial(url, fill, "Spara", lambda: field(page, "Varför?").fill("Det behövs."))
+    def save():
+        click(page, "Spara")
+        # A repetition of the same change is not asked about again.
+        if len(User(page).rest().dialogs) > 1:
+            click(page, "Ändra texten")
+
+    trial(url, fill, save, no_edit="The case of the last day edits this form.")
 
 
 @pytest.mark.action(SCREENS + "forms:openPaperCountForm:change")

@@ -5,6 +5,8 @@ import { get, patch, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { addDays, today } from "../../../texts/formats.js";
 import { publicPaths } from "../../../texts/programme.js";
+import { confirm } from "../../../ui/dialog.js";
+import { CancelledError } from "../../../ui/errors.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html } from "../../../ui/html.js";
 import { tag } from "../../../ui/layout.js";
@@ -66,6 +68,27 @@ async function saveChanges(id, values, toBody) {
   return { successMessage: t("petitions.saved"), undo: () => patchPetition(id, earlier) };
 }
 
+/** @param {Membership["PetitionPatch"]} changes */
+const isRewording = (changes) => ["title", "text", "recipient"].some((name) => name in changes);
+
+/**
+ * A new wording deletes the signatures that await their code, so it is asked about, and has no undo.
+ * @param {string} id
+ * @param {Values} values
+ */
+async function saveAfterAsking(id, values) {
+  const { changes, earlier } = values.diff(readPetition);
+  const question = {
+    title: t("petitions.reword_title"),
+    message: t("petitions.reword_about"),
+    confirmLabel: t("petitions.reword"),
+  };
+  if (isRewording(changes) && !(await confirm(question))) throw new CancelledError();
+  await patchPetition(id, changes);
+  if (isRewording(earlier)) return { successMessage: t("petitions.saved") };
+  return { successMessage: t("petitions.saved"), undo: () => patchPetition(id, earlier) };
+}
+
 /** @param {string} unit */
 export function openNewPetitionForm(unit) {
   return openFormDialog({
@@ -97,7 +120,7 @@ export function openChangeForm(petition) {
     limits: limits.PetitionPatch,
     fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : renderWordingFields(fields, petition)}
       ${renderLastDayField(fields, petition.last_day)}`,
-    change: (values) => saveChanges(petition.id, values, readPetition),
+    change: (values) => saveAfterAsking(petition.id, values),
   });
 }
 

@@ -447,6 +447,10 @@ export default {
   "petitions.remove_about": "The signature is deleted, and no longer counts. This cannot be undone.",
   "petitions.remove_title": "Remove {name}?",
   "petitions.removed": "The signature has been removed.",
+  "petitions.reword": "Change the wording",
+  "petitions.reword_title": "Change the wording?",
+  "petitions.reword_about":
+    "Anybody who has begun to sign, but has not yet confirmed by e-mail, must start again. That holds even if you change the wording back.",
   "petitions.saved": "The petition is saved.",
   "petitions.send": "Send",
   "petitions.signatures": "Signatures",

@@ -433,6 +433,10 @@ export default {
   "petitions.remove_about": "Underskriften raderas och räknas inte längre. Det går inte att ångra.",
   "petitions.remove_title": "Ta bort {name}?",
   "petitions.removed": "Underskriften är borttagen.",
+  "petitions.reword": "Ändra texten",
+  "petitions.reword_title": "Vill du ändra uppropets text?",
+  "petitions.reword_about":
+    "Den som har börjat skriva under, men ännu inte har bekräftat via mejl, måste börja om. Det gäller även om du ändrar tillbaka texten.",
   "petitions.saved": "Uppropet är sparat.",
   "petitions.send": "Skicka",
   "petitions.signatures": "Underskrifter",

@@ -116,10 +116,11 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
         select(Attendance.activity_id).where(Attendance.member_id.in_(ids)),
         select(ProspectAttendance.activity_id).where(ProspectAttendance.prospect_id.in_(ids)),
     )
-    signed_up = select(Signup.activity_id).where(
-        Signup.member_id.in_(ids) | Signup.prospect_id.in_(ids), Signup.status != "cancelled"
+    signups = select(Signup.activity_id).where(
+        Signup.member_id.in_(ids) | Signup.prospect_id.in_(ids)
     )
-    kinds = dict.fromkeys(session.scalars(signed_up), "signed_up")
+    kinds = dict.fromkeys(session.scalars(signups.filter_by(status="waiting")), "waiting")
+    kinds |= dict.fromkeys(session.scalars(signups.filter_by(status="signed_up")), "signed_up")
     kinds |= dict.fromkeys(session.scalars(came), "attended")
     query = select(Activity).where(
         Activity.id.in_(kinds), Activity.status != "cancelled", ~Activity.board_only

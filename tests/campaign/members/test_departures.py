@@ -20,6 +20,7 @@ from services.campaign.activities.models import Signup
 from services.campaign.members.changes import apply_membership_changes, erase_members
 from services.campaign.members.merges import merge_members
 from services.campaign.members.not_restored import list_not_restored
+from services.campaign.members.privacy import history_of
 from tests.campaign.factories import areas as areas_factory
 from tests.campaign.factories.activities import NOW, attend, make_activity, sign_up
 from tests.campaign.factories.areas import find_assignment, in_transaction, make_area
@@ -49,6 +50,14 @@ def test_departure_delivered_twice_does_not_free_two_seats(
 ) -> None:
     deliver(session, LEFT, LEFT)
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
+
+
+def test_history_tells_a_seat_from_a_place_in_line(
+    session: Session, three_signups: list[Signup]
+) -> None:
+    deliver(session, LEFT)
+    kinds = [[entry.kind for entry in history_of(session, [each])] for each in (ANNA, BO, CILLA)]
+    assert kinds == [[], ["signed_up"], ["waiting"]]
 
 
 def test_waiting_list_skips_former_members(session: Session, three_signups: list[Signup]) -> None:

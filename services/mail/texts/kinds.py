@@ -123,7 +123,7 @@ RELEASED = OccasionKind(
     priority=URGENT,
     is_outdated=lambda occasion: occasion.is_over,
     read=signup_mail.read_release,
-    own_template_variables=(*_OCCASION_VARIABLES, "dates"),
+    own_template_variables=(*_OCCASION_VARIABLES, "dates", "is_signed_up"),
     reaches_former_members=True,
 )
 LEADER_REQUEST = OccasionKind(

@@ -84,13 +84,14 @@ class Phrases:
     ) -> str:
         """List the dates of a recurring activity, one per line.
 
-        A line names the place only if it differs from that of `described`, the date that the mail
-        describes in full. Dates in `waits` are marked as "waiting list".
+        If any date has another place than `described`, the date that the mail describes in full,
+        every line names its place. Dates in `waits` are marked as "waiting list".
         """
+        places_differ = len({(each.mode, each.place) for each in (described, *dates)}) > 1
         lines = []
         for occasion in dates:
             line = f"- {self.format_when(occasion)}"
-            if (occasion.mode, occasion.place) != (described.mode, described.place):
+            if places_differ:
                 place = self.online if occasion.mode == "remote" else occasion.place
                 line += f", {place}" if place else ""
             lines.append(f"{line} ({self.waiting_list})" if occasion in waits else line)

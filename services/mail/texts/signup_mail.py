@@ -118,13 +118,17 @@ def read_release(
     """Describe the seats that each person has lost, and remove those dates from their calendar.
 
     A date is left out if the person has got a seat there again since the message was queued.
+    Somebody who now waits for all the dates, as after an undone merge, is still signed up.
     """
     contents = {}
     for person_id, signups in _find_signups(reader, message, occasions, recipients).items():
         lost = [occasion for occasion in occasions if occasion not in signups.seats]
         if lost:
             former_signups = replace(signups, seats=lost, waits=[])
-            contents[person_id] = _describe_signups(reader, message, _as_cancelled(former_signups))
+            contents[person_id] = replace(
+                _describe_signups(reader, message, _as_cancelled(former_signups)),
+                flags={"is_signed_up": lost == signups.waits},
+            )
     return contents
 
 

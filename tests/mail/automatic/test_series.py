@@ -1,5 +1,6 @@
 """One message about several dates of a series."""
 
+from dataclasses import replace
 from datetime import timedelta
 from uuid import uuid4
 
@@ -27,7 +28,7 @@ class Series:
             for number, start in enumerate(starts)
         ]
         ids = [self.person.person_id]
-        by_id = {occasion.id: occasion for occasion in self.dates}
+        self.by_id = by_id = {occasion.id: occasion for occasion in self.dates}
         people = [([], ids), (ids, []), ([], [])]
         lists = {
             occasion_id: Participants(seated=seated, waiting=waiting)
@@ -69,6 +70,24 @@ def test_release_skips_a_seat_that_the_person_has_again(series: Series) -> None:
     entries = series.read("released", 0, 1, 2).calendars
     assert [(entry.uid, entry.cancelled) for entry in entries] == [("0", True), ("2", True)]
     assert series.read("released", 1) is None
+
+
+@pytest.mark.parametrize(("lost", "is_signed_up"), [((0,), True), ((2,), False), ((0, 2), False)])
+def test_release_tells_whether_the_person_still_waits(
+    series: Series, lost: tuple[int, ...], is_signed_up: bool
+) -> None:
+    assert series.read("released", *lost).flags == {"is_signed_up": is_signed_up}
+
+
+@pytest.mark.parametrize(("second", "is_named"), [("Aulan", False), ("Torget", True)])
+def test_every_date_names_its_place_if_the_places_differ(
+    series: Series, second: str, is_named: bool
+) -> None:
+    places = ["Aulan", second]
+    for occasion, place in zip(series.dates[:2], places, strict=True):
+        series.by_id[occasion.id] = replace(occasion, mode="physical", place=place)
+    lines = series.read("moved", 0, 1).values["dates"].splitlines()
+    assert [place in line for place, line in zip(places, lines, strict=True)] == [is_named] * 2
 
 
 @pytest.mark.parametrize(("later", "state"), [((0,), "waiting"), ((2, 1, 0), "suppressed")])

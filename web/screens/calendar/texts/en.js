@@ -209,7 +209,7 @@ export default {
   "annual_plan.adapt_about": "The change applies only to {unit} and the units below.",
   "annual_plan.add": "New entry",
   "annual_plan.added": "The entry is in the annual plan.",
-  "annual_plan.adoption": "How {title} is used",
+  "annual_plan.adoption": "How “{title}” is used",
   "annual_plan.begin": "Create draft",
   "annual_plan.begin_title": "Begin the annual plan for {year}?",
   "annual_plan.begun": "Entries with an activity",

@@ -211,7 +211,7 @@ export default {
   "annual_plan.adapt_about": "Ändringen gäller bara {unit} och enheterna under.",
   "annual_plan.add": "Ny punkt",
   "annual_plan.added": "Punkten finns i årshjulet.",
-  "annual_plan.adoption": "Så används {title}",
+  "annual_plan.adoption": "Så används ”{title}”",
   "annual_plan.begin": "Skapa utkast",
   "annual_plan.begin_title": "Börja på årshjulet för {year}?",
   "annual_plan.begun": "Punkter med möte",

@@ -5,6 +5,7 @@ from playwright.sync_api import Page, expect
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
+from tests.web.steps.activities import call, plan_activity
 
 BRANCH = "2084"
 """Avesta, which no other test uses."""
@@ -62,6 +63,11 @@ def test_member_page_lists_merges_and_a_refusal_leads_to_the_later_one(
         join(embedded, name=name, unit=unit, joined_on="2020-01-01", email=None)
         for name in ("Anna Alm", "Bo Berg", "Cia Carlsson")
     )
+    embedded.settle()
+    activity = f"/activities/{plan_activity(embedded, unit, 'Fika')}"
+    call(embedded, activity, {"capacity": 1}, "PATCH")
+    for member in (kept, first):
+        call(embedded, f"{activity}/signups", {"member_id": member.removeprefix("/members/")})
     for duplicate in (first, second):
         into = {"into": kept.removeprefix("/members/")}
         assert embedded.call("POST", "membership", f"{duplicate}/merge", into).ok
@@ -79,7 +85,8 @@ def test_member_page_lists_merges_and_a_refusal_leads_to_the_later_one(
 
     page.goto(kept)
     separate("Dela upp igen: Bo Berg")
-    expect(page.get_by_text("Posterna är uppdelade igen.")).to_be_visible()
+    result = "Posterna är uppdelade igen. Den utbrutna posten: Står i kö till Fika."
+    expect(page.get_by_text(result)).to_be_visible()
     expect(page.get_by_text("Sammanslagna poster")).to_have_count(0)
 
 

@@ -30,13 +30,14 @@ async function nameLostWork(member_id) {
  * @param {string} done
  * @param {Membership["EndedResponse"][]} ended The roles and mentorships that stay ended.
  * @param {string[]} memberIds The members whose seats, areas and activities the action may have taken.
+ * @param {(id: string, loss: string) => string} withOwner Adds whose loss it is.
  * @returns {Promise<MutationResult>}
  */
-export async function describeUndo(done, ended, memberIds = []) {
+export async function describeUndo(done, ended, memberIds = [], withOwner = (_, loss) => loss) {
   const lost = ended.map(({ role, title }) =>
     role ? t("person.lost.role", { title: title ?? roleName(role) }) : t("person.lost.mentorship"),
   );
-  for (const id of memberIds) lost.push(...(await nameLostWork(id)));
+  for (const id of memberIds) lost.push(...(await nameLostWork(id)).map((loss) => withOwner(id, loss)));
   return { successMessage: [done, ...new Set(lost)].join(" "), isIncomplete: lost.length > 0 };
 }
 
@@ -50,7 +51,10 @@ export async function voidMerge(id, intoId, are_different) {
   try {
     const options = { path: { member_id: id }, body: { are_different } };
     const { not_restored } = await post("/membership/members/{member_id}/merge/void", options);
-    return await describeUndo(t("duplicates.separated"), not_restored, [id, intoId]);
+    // The two records often have the same name, so names would not tell them apart.
+    return await describeUndo(t("duplicates.separated"), not_restored, [id, intoId], (ownerId, loss) =>
+      t(ownerId === id ? "duplicates.loss.separated" : "duplicates.loss.kept", { loss }),
+    );
   } catch (error) {
     if (!(error instanceof ApiError) || error.code !== "later_merge_exists" || !error.more.member_id) throw error;
     const href = buildUrl(`/members/${error.more.member_id}`);

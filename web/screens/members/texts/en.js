@@ -29,6 +29,8 @@ export default {
   "duplicates.merge": "Merge",
   "duplicates.merged": "The records are merged.",
   "duplicates.separated": "The records are separate again.",
+  "duplicates.loss.kept": "The record that was kept: {loss}",
+  "duplicates.loss.separated": "The separated record: {loss}",
   "duplicates.name": "Name",
   "duplicates.none":
     "No possible duplicates. Members appear here if they share an identifying number, an e-mail address, a telephone, or both name and date of birth.",
@@ -189,7 +191,7 @@ export default {
   "history.kind.role_started": "Took on: {title}",
   "history.kind.registered": "Agreed to be contacted",
   "history.kind.signed_up": "Signed up for {title}",
-  "history.kind.waiting": "Is on the waiting list for {title}",
+  "history.kind.waiting": "On the waiting list for {title}",
 
   "import.all": "All imports",
   "import.complete": "The file has everybody in the fee system",
@@ -580,7 +582,7 @@ export default {
     other: "{count} members will be told by mail that their membership has changed.",
   },
   "person.end_consequence":
-    "The person gets no more mailings, cannot sign in, and loses their roles and seats. If they have an e-mail address they are told, except after a death or an old lapse. You can undo the ending, but an officer must then create a new passkey.",
+    "The person gets no more mailings, cannot sign in, and loses their roles and seats. If they have an e-mail address they are told, except after a death or an old lapse. You can undo the ending, but an officer then needs a new invitation.",
   "person.ended": "The membership has ended. The day of leaving is {day}.",
   "person.left.own_request": "Left {party.the} at their own request on {day}.",
   "person.left.unpaid": "The membership ended on {day}, because the fee was not paid.",
@@ -589,7 +591,7 @@ export default {
   "person.left.unknown": "The membership ended on {day}.",
   "person.restore": "Take back the ending",
   "person.restore_consequence":
-    "{name} is a member without a break, as if the membership had never ended on {day}. Roles, seats and areas come back, unless somebody else has got them.",
+    "{name} is a member without a break, as if the membership had never ended on {day}. Roles, seats and areas come back, unless somebody else has got them. An officer must be invited again under “Board”.",
   "person.restored": "The membership applies again.",
   "person.confirm": "Confirm the member",
   "person.confirm_consequence":

@@ -29,6 +29,8 @@ export default {
   "duplicates.merge": "Slå ihop",
   "duplicates.merged": "Posterna är sammanslagna.",
   "duplicates.separated": "Posterna är uppdelade igen.",
+  "duplicates.loss.kept": "Posten som behölls: {loss}",
+  "duplicates.loss.separated": "Den utbrutna posten: {loss}",
   "duplicates.name": "Namn",
   "duplicates.none":
     "Inga möjliga dubbletter. Här visas medlemmar med samma nummer, e-post eller telefon, eller samma namn och födelsedatum.",
@@ -197,7 +199,7 @@ export default {
   "history.kind.role_started": "Tog på sig: {title}",
   "history.kind.registered": "Ville bli kontaktad",
   "history.kind.signed_up": "Anmäld till {title}",
-  "history.kind.waiting": "Står i kö till {title}",
+  "history.kind.waiting": "I kö till {title}",
 
   "import.all": "Alla inläsningar",
   "import.complete": "Filen har alla som finns i avgiftssystemet",
@@ -589,7 +591,7 @@ export default {
     other: "{count} medlemmar får ett mejl om att medlemskapet har ändrats.",
   },
   "person.end_consequence":
-    "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag och platser. Den som har en e-postadress får besked, utom vid dödsfall eller en sedan länge obetald avgift. Du kan ångra avslutet, men en funktionär måste då skapa en ny nyckel.",
+    "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag och platser. Den som har en e-postadress får besked, utom vid dödsfall eller en sedan länge obetald avgift. Du kan ångra avslutet, men en funktionär behöver då en ny inbjudan.",
   "person.ended": "Medlemskapet är avslutat. Utträdesdagen är {day}.",
   "person.left.own_request": "Lämnade {party.the} på egen begäran {day}.",
   "person.left.unpaid": "Medlemskapet upphörde {day}, eftersom avgiften inte betalades.",
@@ -598,7 +600,7 @@ export default {
   "person.left.unknown": "Medlemskapet upphörde {day}.",
   "person.restore": "Ta tillbaka avslutet",
   "person.restore_consequence":
-    "{name} blir medlem utan avbrott, som om avslutet {day} aldrig hade gjorts. Uppdrag, platser och områden kommer tillbaka, om ingen annan har fått dem.",
+    "{name} blir medlem utan avbrott, som om avslutet {day} aldrig hade gjorts. Uppdrag, platser och områden kommer tillbaka, om ingen annan har fått dem. En funktionär måste bjudas in igen under ”Styrelse”.",
   "person.restored": "Medlemskapet gäller igen.",
   "person.confirm": "Bekräfta medlemmen",
   "person.confirm_consequence":

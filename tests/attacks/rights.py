@@ -15,6 +15,7 @@ FROM_ANY_UNIT = {
     "GET /unit-tree/{code}",
     "GET /vocabulary",
     "GET /activity-kinds",
+    "GET /activities/series/days",  # It computes dates, and reads nothing.
     "GET /topics",
     "GET /leader-offers",
     "GET /courses/{course_id}",

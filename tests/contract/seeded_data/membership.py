@@ -153,8 +153,9 @@ class MembershipFactory(Factory):
     def link_prospect(self) -> None:
         """Join with an address that two prospects have."""
         address = f"{uuid4().hex}@example.se"
-        for _ in range(2):
-            self.write("POST", "/interest", _interest(self.seeded) | {"email": address})
+        for name in ("Kim Öst", "Siv Öst"):
+            person = {"name": name, "email": address}
+            self.write("POST", "/interest", _interest(self.seeded) | person)
         self.unconfirmed_member(email=address)
 
     def application(self) -> str:

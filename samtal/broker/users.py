@@ -35,7 +35,7 @@ CALLING_SERVICES = {
     "access": ".*",
     "mail": ".*",
     "membership": f"{INTERNAL_PREFIX}(export_person|get_history|find_seats|get_paper_copy"
-    "|list_changes|list_leaders|list_leader_offers|get_leader_sheet)",
+    "|list_changes|list_leaders|list_leader_offers|get_leader_sheet|list_not_restored)",
 }
 """Maps each service that may make RPC calls to a regex of the methods that it may call."""
 

@@ -18,7 +18,7 @@
  *     "Undo"                              a void of B, and report C with `repeats: A`, so the server copies A's outcome
  */
 
-import { newId } from "../../api/requests.js";
+import { randomId } from "../../api/requests.js";
 import { doorState } from "../../canvass/changes.js";
 import { isOwnTap, log, updateLog } from "../../canvass/queue.js";
 import { dayOf } from "../../canvass/time.js";
@@ -55,7 +55,8 @@ const wasIgnored = (firstId) => log.ignoredId === firstId;
  */
 function createEntry(fields, conversations, day = dayOf(serverNow())) {
   const madeAt = new Date(serverNow()).toISOString();
-  const body = { id: newId(), unit: status.session?.unit ?? "", made_at: madeAt, ...fields };
+  // The id is stored for years, and must not tell when the door was opened.
+  const body = { id: randomId(), unit: status.session?.unit ?? "", made_at: madeAt, ...fields };
   return { body, conversations, day };
 }
 

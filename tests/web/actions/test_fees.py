@@ -105,7 +105,13 @@ def test_ending_the_missing(trial, page, embedded, uploader):
             page.get_by_label(f"Välj {name}").check()
         click(page, "Avsluta medlemskap")
 
-    trial("/fees?list=missing", fill, "Avsluta 2 medlemskap", field(page, "Egen begäran").check)
+    trial(
+        "/fees?list=missing",
+        fill,
+        "Avsluta 2 medlemskap",
+        field(page, "Egen begäran").check,
+        no_again="Nobody remains missing.",
+    )
 
 
 @pytest.mark.action(f"{IMPORT}upload:uploadForm:save")

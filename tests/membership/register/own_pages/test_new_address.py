@@ -1,9 +1,10 @@
 """A member changes their address with a code that is mailed to the new one."""
 
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import requests
 
+from infra.security.caller import NO_UNIT, Person
 from tests.access.client import ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
@@ -23,6 +24,12 @@ class Mover:
 
     def post(self, path: str, **body: str) -> requests.Response:
         return self.system.call("POST", "membership", f"/me/address{path}", body, self.token)
+
+    def renew_token(self) -> None:
+        """Take a token that is issued after a change of address has revoked the earlier ones."""
+        self.system.settle()
+        person = Person(UUID(self.member.member_id), uuid4())
+        self.token = self.system.token("me", NO_UNIT, subject=self.member.member_id, person=person)
 
     def ask(self, email: str) -> str:
         ok(self.post("", email=email))
@@ -54,9 +61,11 @@ def test_used_code_cannot_bring_its_address_back(embedded: System) -> None:
     email = new_address()
     code = mover.ask(email)
     ok(mover.post("/confirm", code=code))
+    mover.renew_token()
     assert ok(mover.post("/confirm", code=code))["email"] == email
 
     mover.member.change_address()
+    mover.renew_token()
 
     assert mover.post("/confirm", code=code).status_code == 422
 

@@ -10,7 +10,7 @@ export default {
   "duplicates.birth_date": "Date of birth",
   "duplicates.compare": "Compare",
   "duplicates.consequence":
-    "{name} gets the other record's roles, courses, calls and interests, and the details that are missing. What is struck out is dropped. You can undo this on the member's page for 30 days, but the other record's passkeys and links stop working for good. Each record's e-mail address gets a message.",
+    "{name} gets the other record's roles, courses, calls and interests, and the details that are missing. What is struck out is dropped. You can undo this on the member's page for 30 days, but the other record's passkeys and links stop working for good. If both have a seat at one event, the spare seat goes to the first in line and stays with them. Each record's e-mail address gets a message.",
   "duplicates.details": "Details",
   "duplicates.dismiss": "Not the same person",
   "duplicates.dismissed": "They are two people, and are no longer listed as duplicates.",

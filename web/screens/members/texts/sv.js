@@ -10,7 +10,7 @@ export default {
   "duplicates.birth_date": "Födelsedatum",
   "duplicates.compare": "Jämför",
   "duplicates.consequence":
-    "{name} får den andra postens uppdrag, kurser, telefonsamtal och intressen, och de uppgifter som saknas. Det överstrukna försvinner. Du kan ångra på medlemmens sida i 30 dagar, men den andra postens nycklar och länkar slutar gälla för gott. Varje posts e-postadress får ett mejl.",
+    "{name} får den andra postens uppdrag, kurser, telefonsamtal och intressen, och de uppgifter som saknas. Det överstrukna försvinner. Du kan ångra på medlemmens sida i 30 dagar, men den andra postens nycklar och länkar slutar gälla för gott. Om båda har plats på samma tillfälle går den ena platsen till den första i kön, som behåller den. Varje posts e-postadress får ett mejl.",
   "duplicates.details": "Uppgifter",
   "duplicates.dismiss": "Inte samma person",
   "duplicates.dismissed": "De är två personer, och visas inte längre som dubbletter.",

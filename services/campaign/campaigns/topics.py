@@ -141,8 +141,9 @@ def set_retired(session: Session, request: TopicChanges) -> Sequence[Topic]:
         for topic in _all_topics(session)
         if topic.word in rows and topic.retired != rows[topic.word]["retired"]
     ]
-    upsert_all(session, Topic, list(rows.values()), overwrite=["retired"])
-    session.execute(delete(Topic).filter_by(added_at=None, retired=False))
+    if changed_words:
+        upsert_all(session, Topic, [rows[word] for word in changed_words], overwrite=["retired"])
+        session.execute(delete(Topic).filter_by(added_at=None, retired=False))
     record_each_change(session, dict.fromkeys(changed_words))
     return [topic for topic in _all_topics(session) if topic.word in rows]
 

@@ -9,7 +9,7 @@ hash(k2, hash(k1, value)). This needs no original values, so it also works for e
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, delete, inspect, select, text, true
+from sqlalchemy import ColumnElement, and_, delete, inspect, select, text, true, update
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -110,6 +110,9 @@ def advance_indexes(session: Session, cipher: Cipher, keys: IndexKeys) -> None:
         _rehash_columns(session, hasher, model, names)
     for model, (name, condition) in INDEXED_PRIMARY_KEYS.items():
         _rehash_primary_key(session, hasher, model, name, condition)
+    # These hashes serve an undo on the day of the edit, and are useless under another key.
+    edited_condition = Member.before_edits.is_not(None)
+    session.execute(update(Member).where(edited_condition).values(before_edits=None))
     _renew_finding_ids(session, Vault(cipher, blind_index_of_keys(keys["keys"])))
     store_index_keys(session, cipher, keys)
 

@@ -190,6 +190,7 @@ def test_every_index_that_becomes_text_or_an_id_is_known() -> None:
     kinds = {kind for path in sources for kind in converted.findall(path.read_text("utf-8"))}
     never_stored = {"link_address", "proof"}
     assert kinds - never_stored == {
+        "edit",
         "import.finding",
         "import.id",
         "member.id",

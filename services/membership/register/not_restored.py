@@ -20,13 +20,16 @@ class EndedResponse:
 
     id: UUID
     reason: str
+    """Why it stays ended, in English."""
     role: Role | None
+    """The role that was held, or null for a mentorship."""
     title: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class RestoredMemberResponse(MemberResponse):
     not_restored: list[EndedResponse]
+    """The roles and mentorships that stay ended. It is empty unless the request is an undo."""
 
 
 def describe_ended(session: Session, refusals: Refusals) -> list[EndedResponse]:

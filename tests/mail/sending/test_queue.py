@@ -54,7 +54,7 @@ def test_failing_message_does_not_block_others(mail_harness: MailHarness) -> Non
     clients["training"].side_effect = RemoteError("KeyError")
     with mail_harness.database.transaction() as session:
         for source in clients:
-            session.add(new_message(id=uuid4(), kind="moved", source=source, about_id=uuid4()))
+            session.add(new_message(id=uuid4(), kind="reminder", source=source, about_id=uuid4()))
     lookups = Lookups(Rpc(lambda service, *_, **__: clients[service](), lambda: "token"))
     assert run_job(lambda: prepare_messages(mail_harness.database, lookups)) == [CallFailed]
     with mail_harness.database.read_only() as session:

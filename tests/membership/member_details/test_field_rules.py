@@ -60,9 +60,13 @@ def test_responses_show_every_updatable_field() -> None:
     assert set(UPDATABLE_COLUMNS) <= field_names(MemberResponse)
 
 
-def test_export_omits_only_binary_columns_and_link_owner() -> None:
+def test_export_omits_only_binary_columns_link_owner_and_undo_notes() -> None:
     binary = {
         column.key for column in Member.__table__.columns if isinstance(column.type, LargeBinary)
     }
 
-    assert {name for name, rule in COLUMNS.items() if not rule.exported} == {*binary, "invited_by"}
+    # These serve an undo, and refer to payments, calls, roles and edits that are in the export.
+    undo_notes = {"confirmed_for", "before_edits", "departure_request_id"}
+
+    omitted = {name for name, rule in COLUMNS.items() if not rule.exported}
+    assert omitted == {*binary, "invited_by", *undo_notes}

@@ -213,7 +213,8 @@ def test_rejected_registration_stores_no_blind_indexes(database: Database, vault
     assert register_member(database, vault, other).is_new
 
 
-@pytest.mark.parametrize(("strangers", "most"), [(1, 1), (1000, 1)])
+# SQLite takes 32,766 values in a statement, and a thousand members have a few more.
+@pytest.mark.parametrize(("strangers", "most"), [(1, 1), (900, 1), (1000, 2)])
 def test_statement_count_does_not_grow_with_batch_size(
     database: Database, vault: Vault, strangers: int, most: int
 ) -> None:

@@ -75,10 +75,10 @@ def test_prospects_of_one_day_wait_in_the_order_of_their_consent(
     ids = sorted((uuid4() for _ in range(3)), reverse=True)
     for hour, prospect_id in enumerate(ids):
         consent_at = clock.start_of(TODAY - DAY) + timedelta(hours=hour)
-        details = {"id": prospect_id, "unit": "2417", "phone": None, "email": None}
+        details = {"id": prospect_id, "unit": "2421", "phone": None, "email": None}
         create_prospect(any_database, vault, consent_at=consent_at, **details)
 
-    assert lists(any_database, "2417") == {"prospects": ids}
+    assert lists(any_database, "2421") == {"prospects": ids}
 
 
 def test_call_belongs_to_the_nearest_unit_with_a_caller(

@@ -156,7 +156,7 @@ class Deliverer:
         """Deliver page after page. After an error, pause before `run` can start a new thread."""
         try:
             may_have_more = True
-            while may_have_more:
+            while may_have_more and not self.stopping.is_set():
                 may_have_more = self.deliver(key)
                 self._outage.succeeded(key)
         except Exception as error:

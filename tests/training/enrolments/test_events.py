@@ -90,7 +90,7 @@ def test_only_a_lost_seat_is_published_as_released(
 
 @pytest.mark.parametrize(
     ("enrolled", "released"),
-    [([CILLA], [str(ANNA)]), ([CILLA, ANNA], [str(ANNA)]), ([ANNA, CILLA], [])],
+    [([CILLA], [str(ANNA)]), ([CILLA, ANNA], []), ([ANNA, CILLA], [])],
 )
 def test_voided_merge_releases_the_seat_that_the_survivor_gives_back(
     session: Session, two_seats: CourseSession, enrolled: list[UUID], released: list[str]

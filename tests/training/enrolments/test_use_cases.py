@@ -233,7 +233,8 @@ def test_merge_moves_enrolments_and_completions_to_surviving_member(
     # The merged member's old id still works and resolves to the target member.
     assert enrol(session, two_seat_session, ANNA, BO) == ["enrolled"] * 2
     withdraw_enrolment(session, two_seat_session, ANNA)
-    assert enrolment_states(session, two_seat_session) == {BO: "withdrawn"}
+    # The enrolment that was made for Bo's own record is set aside, for an undo of the merge.
+    assert enrolment_states(session, two_seat_session) == {BO: "withdrawn", None: "withdrawn"}
 
 
 def test_seat_is_freed_when_participant_is_merged_into_former_member(

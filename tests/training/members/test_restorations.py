@@ -79,7 +79,7 @@ def test_undo_restores_no_completion_that_an_officer_voided(
 
 
 @pytest.mark.parametrize(("duplicate", "kept"), [(ANNA, BO), (BO, ANNA)])
-def test_undo_gives_the_one_kept_enrolment_to_the_member_who_made_it(
+def test_undo_gives_both_members_their_enrolments(
     session: Session, tree: Tree, duplicate: UUID, kept: UUID
 ) -> None:
     make.join(session, ANNA, BO)
@@ -89,7 +89,7 @@ def test_undo_gives_the_one_kept_enrolment_to_the_member_who_made_it(
 
     unmerge(session, duplicate, kept)
 
-    assert make.enrolment_states(session, coming) == {ANNA: "enrolled", None: "withdrawn"}
+    assert make.enrolment_states(session, coming) == {ANNA: "enrolled", BO: "enrolled"}
 
 
 @pytest.mark.parametrize("undos", list(permutations([(BO, CILLA), (ANNA, BO)])))

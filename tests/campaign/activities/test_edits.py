@@ -20,7 +20,8 @@ from services.campaign.activities.schemas import ActivityChange
 from services.campaign.activities.series import SeriesRequest, plan_series, take_down_series
 from services.campaign.activities.use_cases import cancel_activity, change_activity
 from services.campaign.member_merges import store_merge
-from services.campaign.members.changes import erase_members, release_areas_and_activities
+from services.campaign.members.changes import erase_members
+from services.campaign.members.departures import release_duties
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import NOW, activity_request, make_activity, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
@@ -131,7 +132,7 @@ def test_hosted_meeting_gets_its_link_back_unless_the_host_has_left(
     request = SeriesCancelRequest(reason="weather", only_this=True)
     make_edit(session, load_tree(session), meeting, request)
     if has_left:
-        release_areas_and_activities(session, [ANNA])
+        release_duties(session, [ANNA])
 
     kept = undo(session, meeting, request.edit_id)
 

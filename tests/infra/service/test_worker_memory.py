@@ -2,6 +2,7 @@
 
 import weakref
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from nameko.containers import ServiceContainer, WorkerContext
@@ -19,6 +20,8 @@ def test_dependencies_do_not_refer_to_their_worker(
 ) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
     container = ServiceContainer(service_class(name), container_config(config.load(), name))
+    # A green thread would outlive the test, and its unpatched sleep would block a later one.
+    monkeypatch.setattr(container, "spawn_managed_thread", Mock())
     for extension in container.extensions - container.entrypoints:
         extension.setup()
 

@@ -137,14 +137,15 @@ class MembershipFactory(Factory):
 
     def unconfirmed_member(self, **changes: Any) -> str:
         """Join with the public form, and return the member's id."""
-        # Once the code's mail is sent, the feed has all earlier joins.
         confirmation = self.joining_code(**changes)
         head = self.api.head("membership")
         self.write("POST", "/joining/confirm", confirmation)
 
         def joins() -> list[dict[str, Any]]:
             events = self.api.feed("membership", head)
-            return [event for event in events if event["type"] == "membership.member_joined.v1"]
+            joined = [event for event in events if event["type"] == "membership.member_joined.v1"]
+            # An officer's registration from just before can reach the feed late.
+            return [event for event in joined if not event["data"].get("confirmed_at")]
 
         eventually(joins, "the join in the feed")
         [joined] = joins()

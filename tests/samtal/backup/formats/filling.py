@@ -52,6 +52,8 @@ def fill(seeded: SeededData) -> None:
     drive(seeded)
     for add_rows in (_guests, _merged_officer, _departures, _lapses, _similar_names, _failover):
         add_rows(seeded)
+    _new_address(seeded)
+    _departed_leader(seeded)
     seeded.campaign.leader_offer()
     _tally(seeded)
     _webhook(seeded)
@@ -104,6 +106,19 @@ def _departures(seeded: SeededData) -> None:
         departure = {"left_on": str(TODAY), "reason": "own_request"}
         seeded.membership.write("POST", f"/members/{member_id}/leave", departure)
     seeded.membership.write("POST", f"/members/{members[0]}/erase", {})
+
+
+def _new_address(seeded: SeededData) -> None:
+    """imposed_address: somebody else changes a member's e-mail address."""
+    path = f"/members/{seeded.membership.known_member()}"
+    seeded.membership.write("PATCH", path, {"email": "ny.adress@example.se"})
+
+
+def _departed_leader(seeded: SeededData) -> None:
+    """taken_record: a member who has offered to lead activities leaves."""
+    member_id = seeded.campaign.leader_offer().member_id
+    departure = {"left_on": str(TODAY), "reason": "own_request"}
+    seeded.membership.write("POST", f"/members/{member_id}/leave", departure)
 
 
 def _lapses(seeded: SeededData) -> None:

@@ -111,7 +111,9 @@ def _departures(seeded: SeededData) -> None:
 def _new_address(seeded: SeededData) -> None:
     """imposed_address: somebody else changes a member's e-mail address."""
     path = f"/members/{seeded.membership.known_member()}"
-    seeded.membership.write("PATCH", path, {"email": "ny.adress@example.se"})
+    membership = Client.of(seeded.api.system.running["membership"])
+    response = membership.send("PATCH", path, {"email": "ny.adress@example.se"}, None, PURPOSE)
+    assert response.ok, response.text
 
 
 def _departed_leader(seeded: SeededData) -> None:

@@ -143,9 +143,9 @@ def facts(place: str, value: Any, known_ids: str) -> Iterator[str]:
 
 def read_all(system: Installation, party: Party, known_ids: str) -> list[str]:
     responses = {line: send(system, Request(line)) for line in readings(party)}
-    assert {line: each.text for line, each in responses.items() if not each.ok} == {}
+    assert {line: reply.text for line, reply in responses.items() if not reply.ok} == {}
     return sorted(
-        fact for line, each in responses.items() for fact in facts(line, each.json(), known_ids)
+        fact for line, reply in responses.items() for fact in facts(line, reply.json(), known_ids)
     )
 
 
@@ -194,7 +194,7 @@ def test_undone_action_leaves_what_a_run_without_it_leaves(
     system.ask("back_to", EMPTY)
     require(system, party.founding())
     earlier = perform(system, party.work(45, DAILY_WORK))
-    between = [each for each in party.work(24, ALL_WORK) if is_comparable(each, action, party)]
+    between = [step for step in party.work(24, ALL_WORK) if is_comparable(step, action, party)]
     later = party.work(8, ALL_WORK)
     known_ids = system.ask("mark", "start") + str([earlier, between, later])
     doing, undoing = action(party)

@@ -87,7 +87,9 @@ class Phrases:
         If any date has another place than `described`, the date that the mail describes in full,
         every line names its place. Dates in `waits` are marked as "waiting list".
         """
-        places_differ = len({(each.mode, each.place) for each in (described, *dates)}) > 1
+        places_differ = (
+            len({(occasion.mode, occasion.place) for occasion in (described, *dates)}) > 1
+        )
         lines = []
         for occasion in dates:
             line = f"- {self.format_when(occasion)}"

@@ -90,19 +90,23 @@ def _return_enrolments(
         Enrolment.member_id.in_(ids) | Enrolment.recorded_for.in_(ids),
     )
     enrolments = session.scalars(query.order_by(Enrolment.number)).all()
-    of_duplicate = [each for each in enrolments if each.owner_id in ids_to_return]
-    of_survivor = [each for each in enrolments if each not in of_duplicate]
-    borrowed = next((each for each in of_duplicate if each.member_id == survivor_id), None)
+    of_duplicate = [enrolment for enrolment in enrolments if enrolment.owner_id in ids_to_return]
+    of_survivor = [enrolment for enrolment in enrolments if enrolment not in of_duplicate]
+    borrowed = next(
+        (enrolment for enrolment in of_duplicate if enrolment.member_id == survivor_id), None
+    )
 
     restored = _give_best(session, course_session, of_duplicate, duplicate_id)
     if borrowed:
         restored += _give_best(session, course_session, of_survivor, survivor_id)
-    elif own := [each for each in of_survivor if each.owner_id == survivor_id]:
-        held = [each for each in of_survivor if each.member_id and each not in own]
+    elif own := [enrolment for enrolment in of_survivor if enrolment.owner_id == survivor_id]:
+        held = [
+            enrolment for enrolment in of_survivor if enrolment.member_id and enrolment not in own
+        ]
         restored += _give_best(session, course_session, own + held, survivor_id)
     if restored:
         fill_free_seats(session, course_session, restored)
-    has_own_seat = any(each.state == "enrolled" for each in of_survivor)
+    has_own_seat = any(enrolment.state == "enrolled" for enrolment in of_survivor)
     if borrowed and borrowed.state == "enrolled" and borrowed not in restored and not has_own_seat:
         publish_release(session, course_session, borrowed, survivor_id)
 
@@ -119,7 +123,8 @@ def _give_best(
             other.set_aside()
     session.flush()  # A member can have only one enrolment in a session.
     best.give_to(member_id)
-    state, best.state_before_merge = best.state_before_merge, None
+    state = best.state_before_merge
+    best.state_before_merge = None
     session.flush()
     if state is None:
         return []

@@ -63,7 +63,7 @@ def test_edit_and_its_repetition_say_what_was_changed_and_skipped(
 
     assert result == repeated
     assert [day.day for day in result.days] == [2, 23]
-    assert [(each.day.day, each.reason) for each in result.skipped] == [
+    assert [(occasion.day.day, occasion.reason) for occasion in result.skipped] == [
         (9, "own"),
         (16, "cancelled"),
     ]
@@ -75,7 +75,7 @@ def test_corrected_form_is_undone_whole(session: Session, dates: list[Activity])
     change(session, dates[0], edit_id=edit_id, place="Parken", title="Ny")
 
     assert undo(session, dates[0], edit_id) == []
-    assert {(each.place, each.title) for each in dates} == {("Aulan", "Skolan i Malmö")}
+    assert {(occasion.place, occasion.title) for occasion in dates} == {("Aulan", "Skolan i Malmö")}
 
 
 @pytest.mark.parametrize("order", [1, -1])
@@ -85,7 +85,7 @@ def test_two_edits_can_be_undone_in_any_order(
     edit_ids = [change(session, dates[0], place=place) for place in ("Skolan", "Parken")]
     for edit_id in edit_ids[::order]:
         undo(session, dates[0], edit_id)
-    assert {each.place for each in dates} == {"Aulan"}
+    assert {occasion.place for occasion in dates} == {"Aulan"}
 
 
 def test_undo_names_the_later_work_that_stands(session: Session, dates: list[Activity]) -> None:
@@ -97,9 +97,9 @@ def test_undo_names_the_later_work_that_stands(session: Session, dates: list[Act
     dates[3].leader_answer = "declined"
 
     assert undo(session, dates[0], edit_id) == [(2, "seats"), (9, "place"), (16, "leader")]
-    assert [each.capacity for each in dates] == [2, 1, 1, 1]
-    assert [each.place for each in dates] == ["Aulan", "Parken", "Aulan", "Aulan"]
-    assert [each.leader_id for each in dates] == [ANNA, ANNA, BO, ANNA]
+    assert [occasion.capacity for occasion in dates] == [2, 1, 1, 1]
+    assert [occasion.place for occasion in dates] == ["Aulan", "Parken", "Aulan", "Aulan"]
+    assert [occasion.leader_id for occasion in dates] == [ANNA, ANNA, BO, ANNA]
 
 
 def test_member_who_waits_again_is_told(session: Session, dates: list[Activity]) -> None:
@@ -153,7 +153,9 @@ def test_undo_leaves_a_date_that_another_unit_has_taken_over(
     undo(session, dates[0], edit_id)
 
     assert dates[3].unit == "1281"
-    assert [each.title == "Ny" for each in dates] == [each.unit != dates[0].unit for each in dates]
+    assert [occasion.title == "Ny" for occasion in dates] == [
+        occasion.unit != dates[0].unit for occasion in dates
+    ]
 
 
 @pytest.mark.parametrize("cause", ["age", "erasure", "takedown", "other_date"])

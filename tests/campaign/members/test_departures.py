@@ -56,7 +56,10 @@ def test_history_tells_a_seat_from_a_place_in_line(
     session: Session, three_signups: list[Signup]
 ) -> None:
     deliver(session, LEFT)
-    kinds = [[entry.kind for entry in history_of(session, [each])] for each in (ANNA, BO, CILLA)]
+    kinds = [
+        [entry.kind for entry in history_of(session, [member_id])]
+        for member_id in (ANNA, BO, CILLA)
+    ]
     assert kinds == [[], ["signed_up"], ["waiting"]]
 
 

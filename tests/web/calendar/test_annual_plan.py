@@ -163,7 +163,7 @@ def test_branch_plans_from_annual_plan_and_undoes_a_commitment(
 def test_plan_suggests_a_day_of_an_entry_that_ends_soon(page: Page, embedded: System) -> None:
     plan_id = publish_annual_plan(embedded, "blekinge")
     entries = embedded.call("GET", "campaign", f"/annual-plans/{plan_id}").json()["entries"]
-    entry = min(entries, key=lambda each: each["from"])
+    entry = min(entries, key=lambda candidate: candidate["from"])
     days = {"from": str(today()), "to": str(today())}
     assert embedded.call(
         "PATCH", "campaign", f"/annual-plans/{plan_id}/entries/{entry['id']}", days

@@ -74,8 +74,10 @@ def from_json(json: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def read_states(session: Session, dates: Sequence[Activity]) -> States:
-    states = {str(each.id): _fields_of(each) | {"remote": {}, "waiting": []} for each in dates}
-    query = select(Signup).where(Signup.activity_id.in_([each.id for each in dates]))
+    states = {
+        str(occasion.id): _fields_of(occasion) | {"remote": {}, "waiting": []} for occasion in dates
+    }
+    query = select(Signup).where(Signup.activity_id.in_([occasion.id for occasion in dates]))
     for signup in session.scalars(query.order_by(Signup.number)):
         state = states[str(signup.activity_id)]
         state["remote"][str(signup.id)] = signup.remote
@@ -96,7 +98,9 @@ def copy_in_state(activity: Activity, state: State) -> Activity:
 
 def replay(dates: Sequence[Activity], states: States, edit: ActivityEdit) -> States:
     """Return the states that the edit leads to."""
-    copies = {key: copy_in_state(each, states[key]) for each in dates if (key := str(each.id))}
+    copies = {
+        key: copy_in_state(occasion, states[key]) for occasion in dates if (key := str(occasion.id))
+    }
     edited = copies[str(edit.activity_id)]
     only_this = edit.request["only_this"]
     later = [] if only_this else later_planned_dates(list(copies.values()), edited)
@@ -172,5 +176,6 @@ def leave_out(
         stored = edit.states_before
         edit.states_before = merge(stored)
         edit.leader_ids = sorted({*edit.leader_ids, *undone.leader_ids})
-        with_edit, without = replay(dates, stored, edit), replay(dates, edit.states_before, edit)
+        with_edit = replay(dates, stored, edit)
+        without = replay(dates, edit.states_before, edit)
     return merge(real)

@@ -74,19 +74,21 @@ def undo_edit(session: Session, tree: Tree, activity: Activity, edit_id: UUID) -
         wanted = leave_out(dates, wanted, edit, (e for e in standing if e.number > edit.number))
 
     with grouped_announcements(session):
-        for each in dates:
-            key = str(each.id)
-            if each.unit == activity.unit and each.status != "held":
-                _return_date(session, tree, each, real[key], wanted[key], before[key]["waiting"])
+        for occasion in dates:
+            key = str(occasion.id)
+            if occasion.unit == activity.unit and occasion.status != "held":
+                _return_date(
+                    session, tree, occasion, real[key], wanted[key], before[key]["waiting"]
+                )
 
     after = read_states(session, dates)
     kept = {
-        KeptPart(day=each.held_on, part=PART_NAMES.get(part[0], "details"))
-        for each in dates
-        for part in altered[str(each.id)]
-        if _has_stayed(part, *(states[str(each.id)] for states in (before, real, after)))
+        KeptPart(day=occasion.held_on, part=PART_NAMES.get(part[0], "details"))
+        for occasion in dates
+        for part in altered[str(occasion.id)]
+        if _has_stayed(part, *(states[str(occasion.id)] for states in (before, real, after)))
     }
-    result = UndoResult(kept=sorted(kept, key=lambda each: (each.day, each.part)))
+    result = UndoResult(kept=sorted(kept, key=lambda part: (part.day, part.part)))
     for edit in undone:
         edit.undo_result = as_json(vars(result))
     return result
@@ -95,7 +97,7 @@ def undo_edit(session: Session, tree: Tree, activity: Activity, edit_id: UUID) -
 def _altered_parts(
     dates: Sequence[Activity], edits: Sequence[ActivityEdit]
 ) -> dict[str, set[FieldGroup]]:
-    altered: dict[str, set[FieldGroup]] = {str(each.id): set() for each in dates}
+    altered: dict[str, set[FieldGroup]] = {str(occasion.id): set() for occasion in dates}
     for edit in edits:
         for key, state in replay(dates, edit.states_before, edit).items():
             altered[key].update(differing_parts(edit.states_before[key], state))

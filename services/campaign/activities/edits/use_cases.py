@@ -102,15 +102,17 @@ def _describe(
         key = str(activity.id)
         return any(before[key][name] != after[key][name] for name in names)
 
-    own_dates = [each for each in dates if each.unit == edited.unit]
+    own_dates = [occasion for occasion in dates if occasion.unit == edited.unit]
     changed = [
-        each for each in own_dates if differing_parts(before[str(each.id)], after[str(each.id)])
+        occasion
+        for occasion in own_dates
+        if differing_parts(before[str(occasion.id)], after[str(occasion.id)])
     ]
-    coming = [each for each in changed if each.ends_at > clock.now()]
-    announced = [each for each in coming if differs(each, ANNOUNCED_FIELDS)]
-    participants = (participants_of(session, each) for each in announced)
+    coming = [occasion for occasion in changed if occasion.ends_at > clock.now()]
+    announced = [occasion for occasion in coming if differs(occasion, ANNOUNCED_FIELDS)]
+    participants = (participants_of(session, occasion) for occasion in announced)
     return EditResult(
-        days=sorted(each.held_on for each in changed),
+        days=sorted(occasion.held_on for occasion in changed),
         skipped=[] if only_this else list(_find_skipped(edited, dates, before, after)),
         is_announced=bool(announced),
         tells_participants=any(people.seated or people.waiting for people in participants),
@@ -121,7 +123,8 @@ def _find_skipped(
     edited: Activity, dates: Sequence[Activity], before: States, after: States
 ) -> Iterator[SkippedDate]:
     """Yield the later dates that lack a part of the edit. `dates` are in their earlier order."""
-    edited_before, edited_after = before[str(edited.id)], after[str(edited.id)]
+    edited_before = before[str(edited.id)]
+    edited_after = after[str(edited.id)]
     parts = differing_parts(edited_before, edited_after)
     names = {name for part in parts for name in part}
     for later in dates[dates.index(edited) + 1 :]:

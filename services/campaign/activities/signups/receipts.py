@@ -45,9 +45,11 @@ def describe_receipt(session: Session, signup: Signup, request: OwnSignupRequest
                 own_signup_condition(member_id),
             ).order_by(Activity.starts_at)
         )
-    statuses = [each.status for each in signups]
+    statuses = [signup.status for signup in signups]
     added_ids = [
-        each.id for each in signups if each.id == request.signup_id_for(each.activity_id, member_id)
+        signup.id
+        for signup in signups
+        if signup.id == request.signup_id_for(signup.activity_id, member_id)
     ]
     return from_attributes(
         SignupReceipt,

@@ -21,7 +21,7 @@ def stored_remains(changes: Changes, left_out: Collection[str]) -> list[str]:
     lines = []
     for table, rows in changes.items():
         if not is_left_out(table, patterns):
-            lost, gained = ([_compared(row, table, patterns) for row in each] for each in rows)
+            lost, gained = ([_compared(row, table, patterns) for row in side] for side in rows)
             lines += [f"{table}: {line}" for line in _describe(table, lost, gained, patterns)]
     return [line[:MAX_LINE_LENGTH] for line in lines]
 

@@ -161,7 +161,9 @@ def _query(database: Database, statement: str) -> list[tuple]:
 def _are_events_handled() -> bool:
     # A handler commits its own events before it moves its cursor, so the cursors are read first.
     databases = _databases()
-    cursors = [_query(each, "SELECT source, position FROM cursor") for each in databases.values()]
+    cursors = [
+        _query(database, "SELECT source, position FROM cursor") for database in databases.values()
+    ]
     ends = {service: _query(database, FEED_END)[0] for service, database in databases.items()}
     is_read = all(ends[source][0] == position for own in cursors for source, position in own)
     return is_read and not any(waiting for _, waiting in ends.values())

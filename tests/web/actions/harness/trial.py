@@ -89,10 +89,10 @@ class Trial:
         self._case = case
         riders = riding_on(action)
         changing = [rider for rider in riders if rider.kind == "change"]
-        self._routes = [route for each in (action, *changing) for route in each.routes]
-        self._change_routes = [route for each in changing for route in each.routes]
+        self._routes = [route for performed in (action, *changing) for route in performed.routes]
+        self._change_routes = [route for performed in changing for route in performed.routes]
         self._undo_routes = [
-            route for each in riders if each.kind == "undo" for route in each.routes
+            route for performed in riders if performed.kind == "undo" for route in performed.routes
         ]
         self._has_undo = has_undo
         self._is_switch = False

@@ -28,7 +28,7 @@ EXPORT_COLUMNS = (
 NEWEST_FIRST = (Conversation.held_on, Conversation.logged_at, Conversation.id)
 """The id of a report from a door is a hash, and so cannot order a day's reports."""
 INDEX_ORDER = (Conversation.held_on, Conversation.id)
-"""The order for copying all reports, in which no page needs a whole day to be sorted."""
+"""The order for a program that copies all reports, in which no page needs a whole day to be sorted."""
 
 
 def list_conversations(
@@ -43,7 +43,7 @@ def export_rows(session: Session, tree: Tree, query: ConversationsQuery) -> Page
     """Return the same reports as `list_conversations`, as rows of `EXPORT_COLUMNS`."""
     columns = [getattr(Conversation, name) for name in EXPORT_COLUMNS]
     statement = select(*columns).where(*_conditions(tree, query))
-    return page_of_rows(session, statement, INDEX_ORDER, query)
+    return page_of_rows(session, statement, NEWEST_FIRST, query)
 
 
 def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[bool]]:

@@ -28,7 +28,7 @@ EXPORT_COLUMNS = (
 NEWEST_FIRST = (Conversation.held_on, Conversation.logged_at, Conversation.id)
 """The id of a report from a door is a hash, and so cannot order a day's reports."""
 INDEX_ORDER = (Conversation.held_on, Conversation.id)
-"""The order for a program that copies all reports, in which no page needs a whole day to be sorted."""
+"""The order for a program that copies all reports. No page needs a whole day to be sorted."""
 
 
 def list_conversations(

@@ -143,7 +143,8 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     leader.save("Save", "The contact address is saved.")
 
     next_step(4, "Review the text")
-    leader.save("Publish", "Version 2 is published.")
+    leader.click("Publish")
+    leader.save("Publish the version", "Version 2 is published.")
 
     next_step(5, "Appoint the convenor")
     leader.appoint("Convenor, West", "Declan Walsh")

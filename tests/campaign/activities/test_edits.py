@@ -108,7 +108,8 @@ def test_member_who_waits_again_is_told(session: Session, dates: list[Activity])
     undo(session, dates[0], change(session, dates[0], capacity=2))
 
     latest = published_data(session, "signup_recorded")[-1]
-    assert (latest["signup_id"], latest["waiting"]) == (str(waiting.id), True)
+    assert latest["signup_id"] == str(waiting.id)
+    assert latest["waiting"] is True
     assert len(published_data(session, "signup_recorded")) == 3
 
 
@@ -119,7 +120,8 @@ def test_returned_leader_follows_a_merge(session: Session, dates: list[Activity]
 
     undo(session, dates[0], edit_id)
 
-    assert (dates[0].leader_id, dates[0].leader_answer) == (CILLA, "asked")
+    assert dates[0].leader_id == CILLA
+    assert dates[0].leader_answer == "asked"
     assert not dates[0].leader_is_public
 
 

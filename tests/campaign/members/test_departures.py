@@ -205,7 +205,8 @@ def test_undo_names_a_seat_that_was_given_away(
 ) -> None:
     deliver(session, LEFT, DEPARTURE_VOIDED)
     [entry] = list_not_restored(session, [ANNA])
-    assert (entry.kind, entry.about_id) == ("seat", three_signups[0].activity_id)
+    assert entry.kind == "seat"
+    assert entry.about_id == three_signups[0].activity_id
 
 
 def test_leader_who_was_asked_meanwhile_stays_and_the_undo_says_so(session: Session) -> None:

@@ -90,7 +90,8 @@ def test_invitation_says_how_many_of_the_chosen_it_cannot_reach(mail: MailSystem
         sent = mail.post(
             "mail", "/invitations", request | {"unit": "2583", "member_ids": member_ids}
         )
-        assert (sent["audience"]["recipients"], sent["audience"]["no_address"]) == (1, 1)
+        assert sent["audience"]["recipients"] == 1
+        assert sent["audience"]["no_address"] == 1
 
 
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:

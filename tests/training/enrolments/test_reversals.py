@@ -143,7 +143,8 @@ def test_restored_completion_keeps_its_day_and_gives_back_the_seat_that_the_void
     for _ in range(2):
         completion = restore_completion(session, everywhere, completion_id)
 
-    assert (completion.completed_on, completion.voided_at) == (DAY, None)
+    assert completion.completed_on == DAY
+    assert completion.voided_at is None
     assert stored(session) == before
     names = [name for name, _ in published(session) if name.startswith("course_complet")]
     assert names == ["course_completed", "course_completion_voided", "course_completed"]
@@ -169,4 +170,5 @@ def test_new_place_in_line_does_not_own_the_offer_of_an_earlier_seat(
 
     [enrolment] = create_enrolments(session, sessions.coming, [ANNA])
 
-    assert (enrolment.state, enrolment.offer_id) == ("waiting", None)
+    assert enrolment.state == "waiting"
+    assert enrolment.offer_id is None

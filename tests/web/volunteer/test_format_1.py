@@ -86,4 +86,5 @@ def test_waiting_reports_are_sent(
     expect(page.locator(".refused")).to_have_count(0)
     assert count_conversations(embedded, UNIT) - before == 6
     [progress] = ok(embedded.call("GET", "campaign", f"/areas/{area_id}"))["rounds"]
-    assert (progress["doors"], progress["conversations"]) == (2, 1)
+    assert progress["doors"] == 2
+    assert progress["conversations"] == 1

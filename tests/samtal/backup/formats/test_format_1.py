@@ -94,7 +94,8 @@ def finish_imports(system: System) -> None:
     uploader = Uploader(system.running["membership"], system.token(unit=IDS["a"]))
     uploader.preview(IDS["screened_import"])
     counts = uploader.apply(IDS["screened_import"])["counts"]
-    assert (counts["created"], counts["rejected"]) == (1, 1)
+    assert counts["created"] == 1
+    assert counts["rejected"] == 1
     assert uploader.call("GET", f"/{IDS['refused_import']}")["problem"]["kind"] == "header"
 
 

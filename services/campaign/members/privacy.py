@@ -1,16 +1,19 @@
 """The campaign service's part of a person's data export and history."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from datetime import date
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import case, null, select, union
 from sqlalchemy.orm import Session
 
 from infra.contracts.export_sections import Section
-from infra.contracts.privacy import HistoryEntry
+from infra.contracts.privacy import HistoryEntry, Rows
 from infra.domain.organisation.departures import NEVER
 from services.campaign.activities.attendance import Attendance, ProspectAttendance
 from services.campaign.activities.boards import BoardSeat
+from services.campaign.activities.edits.models import ActivityEdit
 from services.campaign.activities.leader_offers import LeaderOffer
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.annual_plans.calendars.tokens import CalendarToken
@@ -26,6 +29,34 @@ from services.campaign.known_members import MemberConfirmation, MemberDeparture,
 # Hide the titles of board meetings, because officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")
 _ACTIVITIES = select(Activity.held_on, _TITLE, Activity.unit)
+
+
+class _LeaderInEdits(Section):
+    """What the edits that can be undone store about a leader. The ids are inside JSON values."""
+
+    def read(self, session: Session, ids: Collection[UUID]) -> Rows:
+        own_ids = set(map(str, ids))
+        return [
+            {"changed_at": edit.made_at, "title": title, "unit": unit, **leading}
+            for edit, title, unit in session.execute(self.query)
+            if own_ids.intersection(edit.leader_ids)
+            for leading in _leading_in(edit, own_ids)
+        ]
+
+
+def _leading_in(edit: ActivityEdit, own_ids: Collection[str]) -> Iterator[dict[str, Any]]:
+    """Yield each date that the member led before the edit, or else the date that was edited."""
+    states = [state for state in edit.states_before.values() if state["leader_id"] in own_ids]
+    for state in states:
+        yield {
+            "held_on": date.fromisoformat(state["held_on"]),
+            "answer": state["leader_answer"],
+            "leader_is_public": state["leader_is_public"],
+            "notice_version": state["leader_notice_version"],
+        }
+    if not states:
+        yield {"held_on": date.fromisoformat(edit.states_before[str(edit.activity_id)]["held_on"])}
+
 
 SECTIONS = {
     "signups": Section(
@@ -50,6 +81,11 @@ SECTIONS = {
             Activity.leader_notice_version.label("notice_version"),
         ),
         Activity.leader_id,
+    ),
+    "leader_in_edits": _LeaderInEdits(
+        select(ActivityEdit, _TITLE, Activity.unit)
+        .join_from(ActivityEdit, Activity, Activity.id == ActivityEdit.activity_id)
+        .order_by(ActivityEdit.made_at, ActivityEdit.series_id, ActivityEdit.number)
     ),
     "offer_to_lead": Section(
         select(LeaderOffer.member_id, LeaderOffer.topics), LeaderOffer.member_id

@@ -22,7 +22,7 @@ class ActivityEdit(Base):
     that is corrected after a lost response sends it twice, and both requests are undone together.
 
     `states_before` has each date's state, by its id. `leader_ids` repeats the members who are named
-    there or in `request`, so that an erasure finds the row.
+    there or in `request`, so that an export or an erasure finds the row.
     """
 
     __tablename__ = "activity_edit"

@@ -8,7 +8,12 @@ from dataclasses import replace
 from sqlalchemy.orm import Session
 
 from infra.events import outbox
-from services.campaign.activities.events import AnnouncedEvent, SignupEvent, SignupRecorded
+from services.campaign.activities.events import (
+    ActivityMoved,
+    AnnouncedEvent,
+    SignupEvent,
+    SignupRecorded,
+)
 from services.campaign.activities.models import Activity
 
 PENDING = "pending_announcements"
@@ -23,16 +28,17 @@ def announce(session: Session, activity: Activity, *events: AnnouncedEvent) -> N
         person_id = (
             (event.member_id or event.prospect_id) if isinstance(event, SignupEvent) else None
         )
-        session.info[PENDING][type(event), activity.series_id or activity.id, person_id].append(
-            event
-        )
+        is_restored = isinstance(event, ActivityMoved) and event.restored
+        group = (type(event), is_restored, activity.series_id or activity.id, person_id)
+        session.info[PENDING][group].append(event)
 
 
 @contextmanager
 def grouped_announcements(session: Session) -> Iterator[None]:
     """Group the `with` block's events, so that a change to a repeating activity sends one mail.
 
-    Events are grouped by type, series and person. `activity_ids` lists the group's activities.
+    Events are grouped by type, series and person, and restored dates apart from moved ones.
+    `activity_ids` lists the group's activities.
     """
     groups: dict[object, list[AnnouncedEvent]] = defaultdict(list)
     session.info[PENDING] = groups

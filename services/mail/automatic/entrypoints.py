@@ -106,10 +106,11 @@ class AutomaticMailEntrypoints(MailBase):
 
     @event_handler("campaign", "activity_moved")
     def announce_moved_activities(
-        self, session: Session, events: list[Event[schemas.ActivityData]]
+        self, session: Session, events: list[Event[schemas.ActivityMoveData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, kinds.MOVED)
+            kind = kinds.ON_AGAIN if event.data.restored else kinds.MOVED
+            notify_participants(session, event, kind)
 
     @event_handler("campaign", "activity_cancelled")
     def announce_cancelled_activities(

@@ -15,6 +15,7 @@ for its template. Creating a kind adds it to KINDS. The class says whom and what
 """
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 
 from services.mail.messages.models import Message
 from services.mail.messages.priorities import (
@@ -118,6 +119,9 @@ CANCELLED = OccasionKind(
     reaches_summoned=True,
     reaches_former_members=True,
 )
+# It also goes to those whom the cancellation never reached, because other news of the activity may
+# have been dropped while it was cancelled.
+ON_AGAIN = replace(MOVED, name="on_again")
 RELEASED = OccasionKind(
     name="released",
     priority=URGENT,

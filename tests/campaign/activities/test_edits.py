@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.localisation import clock
+from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.edits.models import LIFETIME, delete_expired_edits
 from services.campaign.activities.edits.schemas import SeriesCancelRequest, SeriesChange
 from services.campaign.activities.edits.undo import undo_edit
@@ -18,10 +19,15 @@ from services.campaign.activities.edits.use_cases import make_edit
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import ActivityChange
 from services.campaign.activities.series import SeriesRequest, plan_series, take_down_series
-from services.campaign.activities.use_cases import cancel_activity, change_activity
+from services.campaign.activities.use_cases import (
+    cancel_activity,
+    change_activity,
+    restore_activity,
+)
 from services.campaign.member_merges import store_merge
 from services.campaign.members.changes import erase_members
 from services.campaign.members.departures import release_duties
+from services.campaign.members.privacy import SECTIONS
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import NOW, activity_request, make_activity, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
@@ -175,3 +181,32 @@ def test_edit_that_is_gone_is_refused(
 
     with pytest.raises(Conflict, match="no longer be undone"):
         undo(session, dates[cause == "other_date"], edit_id)
+
+
+def test_export_has_the_leaders_whom_only_an_edit_names(
+    session: Session, dates: list[Activity]
+) -> None:
+    dates[0].leader_answer = "accepted"
+    undo(session, dates[0], change(session, dates[0], leader_id=BO))
+    read = SECTIONS["leader_in_edits"].read
+
+    former = read(session, [ANNA])
+
+    assert [row["held_on"] for row in former] == [activity.held_on for activity in dates]
+    assert [row["answer"] for row in former] == ["accepted", "asked", "asked", "asked"]
+    edited = {"title": dates[0].title, "unit": "1280", "held_on": dates[0].held_on}
+    assert read(session, [BO]) == [edited | {"changed_at": NOW}]
+    assert read(session, [CILLA]) == []
+
+
+def test_restored_dates_are_announced_apart_from_moved_ones(
+    session: Session, dates: list[Activity]
+) -> None:
+    cancel_activity(session, dates[1], "weather")
+    with grouped_announcements(session):
+        change_activity(session, load_tree(session), dates[0], ActivityChange(place="Ladan"))
+        restore_activity(session, dates[1])
+
+    events = published_data(session, "activity_moved")
+    assert [event.get("restored") for event in events] == [None, True]
+    assert [event.get("activity_ids") for event in events] == [None, None]

@@ -166,4 +166,5 @@ def test_restored_activity_is_published_as_moved(session: Session) -> None:
     use_cases.cancel_activity(session, activity, "weather")
     for _ in range(2):
         use_cases.restore_activity(session, activity)
-    assert [event["version"] for event in published_data(session, "activity_moved")] == [3]
+    restored = {"activity_id": str(activity.id), "version": 3, "restored": True}
+    assert published_data(session, "activity_moved") == [restored]

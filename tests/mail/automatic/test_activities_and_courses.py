@@ -156,6 +156,26 @@ def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> No
     assert len(mail.smtp.received(waiter.email)) == 1
 
 
+def test_undone_cancellation_is_mailed_as_on_again(mail: MailSystem) -> None:
+    activity = plan_activity(mail)
+    person = mail.join(UNIT)
+    mail.settle()
+    sign_up(mail, activity, person)
+    mail.wait_for_mail(person, "Du är anmäld")
+    edit = {"edit_id": str(uuid4())}
+    mail.post("campaign", f"{activity.path}/series/cancel", edit | {"reason": "weather"})
+    cancelled = mail.wait_for_mail(person, "Inställt")
+
+    mail.post("campaign", f"{activity.path}/series/revert", edit)
+
+    on_again = mail.wait_for_mail(person, "Blir av ändå")
+    assert "ställdes in, men blir av ändå. Din anmälan står kvar" in on_again.text
+    assert entry(on_again, "METHOD") == "REQUEST"
+    assert is_rising([cancelled, on_again])
+    mail.settle()
+    assert len(mail.smtp.received(person.email)) == 3
+
+
 def test_member_who_has_died_gets_no_cancellation(mail: MailSystem) -> None:
     activity = plan_activity(mail)
     people = [mail.join(UNIT) for _ in range(2)]

@@ -94,7 +94,7 @@ def test_audience_is_counted_by_the_opt_outs_that_apply(mail_harness: MailHarnes
     assert [count["recipients"] for count in counts] == [1, 0, 1]
 
 
-@pytest.mark.parametrize("kind", ["moved", "cancelled"])
+@pytest.mark.parametrize("kind", ["moved", "cancelled", "on_again"])
 @pytest.mark.parametrize("is_later_date", [False, True])
 @pytest.mark.parametrize("is_formal", [False, True])
 def test_summoned_member_hears_of_a_change_without_having_signed_up(

@@ -112,7 +112,8 @@ class ActivityEntrypoints(Service):
         """List the activities of a unit and all units below it, earliest first.
 
         Set `own` to leave out the units below. If the `stage` filter is `unreported`, `held` or
-        `cancelled`, the latest activity comes first instead.
+        `cancelled`, the latest activity comes first instead. An activity whose `cancel_reason` is
+        `mistake` is in no stage, and in no export.
         """
         page = queries.list_activities(session, tree, query, boards_of_caller(self.caller))
         counts = count_signups(session, [activity.id for activity in page.items])

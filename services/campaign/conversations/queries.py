@@ -5,7 +5,7 @@ from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import equality_filters, subtree_condition
+from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.programme.tree import Tree
 from infra.security import context
 from services.campaign.conversations.models import Conversation
@@ -51,4 +51,5 @@ def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[boo
         subtree_condition(Conversation.unit, tree, query.unit),
         Conversation.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *equality_filters(Conversation, query, "arena", "campaign_id", "workplace"),
+        bool_filter(Conversation.voided_at.is_not(None), query.voided),
     ]

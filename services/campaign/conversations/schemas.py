@@ -14,6 +14,7 @@ from infra.validation.fields import (
     ChoiceField,
     IsoDate,
     NewId,
+    QueryBool,
     StrictInt,
     UnitCode,
 )
@@ -131,6 +132,8 @@ class ExportQuery(DaysQuery, UnitQuery):
     """Only reports in this campaign."""
     workplace: Annotated[str | None, ImpersonalText()] = None
     """Only reports from the workplace of this name."""
+    voided: QueryBool | None = None
+    """Only voided reports if true, and only those that count if false."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -72,8 +72,11 @@ def test_only_an_unused_entry_is_deleted(
     adapted, planned = (make_entry(session, plan.id) for _ in range(2))
     adapt(session, adapted, "1280", dropped=True)
     make_annual_plan_activity(session, entry_id=planned.id)
+    mistake = make_annual_plan_activity(session, entry_id=entry.id)
+    mistake.cancel("mistake")
 
     delete_entry(session, plan, entry.id)
+    assert mistake.entry_id is None
     for used in (adapted, planned):
         with pytest.raises(Conflict):
             delete_entry(session, plan, used.id)

@@ -76,3 +76,17 @@ def test_report_that_was_logged_last_is_first_in_its_day(session: Session) -> No
     listed = list_conversations(session, units.load_tree(session), ConversationsQuery(**ALL))
 
     assert [row.count for row in listed.items] == [4, 3, 2, 1, 0]
+
+
+@pytest.mark.parametrize(
+    ("voided", "expected"), [(None, [4, 3, 1, 2, 0]), (False, [4, 3, 1, 0]), (True, [2])]
+)
+def test_voided_reports_are_listed_unless_left_out(
+    session: Session, voided: bool | None, expected: list[int]
+) -> None:
+    session.get_one(Conversation, UUID(int=1)).void("mistake")
+    query = ConversationsQuery(**ALL, voided=voided)
+
+    for read in (list_conversations, export_rows):
+        rows = read(session, units.load_tree(session), query).items
+        assert [row.count for row in rows] == expected

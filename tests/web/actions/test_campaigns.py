@@ -96,8 +96,7 @@ CORRECTED = {"campaign.conversation": "A report is never edited, but voided and 
 @pytest.mark.action(SCREENS + "results/report_form:openReportForm:save")
 def test_new_report(trial, page):
     steps = typing(page, lambda: click(page, "Rapportera samtal"), "Antal samtal", "4", "7")
-    new_lines = "The list is the log of reports, so it has the voided one struck out."
-    trial("/doors/reports", *steps, history=CORRECTED, new_lines=new_lines)
+    trial("/doors/reports", *steps, history=CORRECTED)
 
 
 @pytest.mark.usefixtures("report")

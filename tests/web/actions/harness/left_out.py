@@ -97,8 +97,10 @@ MARKED_AS_REMOVED = {
     "training.completion where voided_at": "As a role.",
     "training.enrolment where state is withdrawn": "Only the member's history lists it, as a log.",
     "campaign.signup where status is cancelled": "As an enrolment.",
-    "campaign.activity where cancel_reason is mistake": "Other systems read that it was a mistake.",
-    "campaign.conversation where void_reason is mistake": "The log of reports has it struck out.",
+    "campaign.activity where cancel_reason is mistake": (
+        "It logs the mistake for other systems' copies. No screen lists it, and it blocks nothing."
+    ),
+    "campaign.conversation where void_reason is mistake": "As an activity.",
     "campaign.calendar_token where revoked_at": "As a role.",
     "metrics.counted_activity without held": "It counts nothing, and makes late events harmless.",
     "membership.journey_completion without count": "As a day's counter.",

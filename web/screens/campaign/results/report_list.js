@@ -1,10 +1,10 @@
-/** Reports of conversations, the latest day first. */
+/** The reports of conversations that count, the latest day first. */
 
 /** @import { Report } from "./report_form.js" */
 import { get } from "../../../api/client.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { html, nothing } from "../../../ui/html.js";
-import { button, emptyState, tag } from "../../../ui/layout.js";
+import { button, emptyState } from "../../../ui/layout.js";
 import { confirmAndMutate } from "../../../ui/mutation.js";
 import { createPagedResource, renderResource } from "../../../ui/resource.js";
 import { Table } from "../../../ui/table.js";
@@ -14,7 +14,6 @@ import { openReportForm, voidReport } from "./report_form.js";
 
 /** @param {Report} report */
 function renderButtons(report) {
-  if (report.voided_at) return tag(t("reports.is_voided"));
   const description = t("reports.about", { count: report.count, day: formatDay(report.held_on) });
   const question = { title: t("reports.void_title", { about: description }), message: t("reports.void_about") };
   const strike = () =>
@@ -35,9 +34,10 @@ function renderButtons(report) {
  * @param {() => Promise<string | undefined>} fetchWorkplaceName Limits the list to one workplace.
  */
 export function createReportList(unit, fetchWorkplaceName = async () => undefined) {
-  const reports = createPagedResource(async (cursor) =>
-    get("/campaign/conversations", { query: { unit, workplace: await fetchWorkplaceName(), limit: 25, cursor } }),
-  );
+  const reports = createPagedResource(async (cursor) => {
+    const workplace = await fetchWorkplaceName();
+    return get("/campaign/conversations", { query: { unit, workplace, voided: false, limit: 25, cursor } });
+  });
   /** @param {Report} report */
   const renderPlaceCell = (report) =>
     html`${report.workplace ?? t(`goals.name.${report.arena}`)}
@@ -50,11 +50,7 @@ export function createReportList(unit, fetchWorkplaceName = async () => undefine
     columns: [
       { label: t("reports.day"), cell: (report) => formatDay(report.held_on) },
       { label: t("reports.arena"), cell: renderPlaceCell, onPhone: "unlabelled" },
-      {
-        label: t("doors.conversations"),
-        cell: ({ count, voided_at }) => (voided_at ? html`<s>${formatNumber(count)}</s>` : formatNumber(count)),
-        isNumber: true,
-      },
+      { label: t("doors.conversations"), cell: (report) => formatNumber(report.count), isNumber: true },
       { cell: renderButtons },
     ],
   });

@@ -516,7 +516,6 @@ export default {
   "reports.void_about":
     "The conversations stop counting towards the goals. This cannot be undone, but they can be reported again.",
   "reports.voided": "The report is voided.",
-  "reports.is_voided": "Voided",
   "reports.export": "Download for Excel",
 
   "results.earlier": "Previous day at the doors",

@@ -501,7 +501,6 @@ export default {
   "reports.void_title": "Stryka {about}?",
   "reports.void_about": "Samtalen slutar räknas mot målen. Det går inte att ångra, men de kan rapporteras igen.",
   "reports.voided": "Rapporten är struken.",
-  "reports.is_voided": "Struken",
   "reports.export": "Hämta som Excel",
 
   "results.earlier": "Föregående dag vid dörrarna",

@@ -42,7 +42,7 @@ UNKNOWN_TOPIC = "a topic that is not on the party's list is dropped"
 NOT_STORED = {
     "*/search *": "it only selects records",
     "/campaign/areas/take-back assignees": "it only selects records",
-    "/campaign/phones/clear-up phones.subject": "it only selects records",
+    "/campaign/phones/clear-up* phones.subject": "it only selects records",
     "/campaign/areas* *earlier_entrances.label": "it is only compared",
     "/campaign/campaigns earlier.*": "it is only compared",
     "/campaign/me/leader-offer earlier_topics": "it is only compared",

@@ -191,11 +191,12 @@ def test_many_areas_are_locked_in_order_after_the_wider_locks(
 def test_voiding_a_phone_locks_areas_before_reports(
     service: CampaignService, locks: list[str]
 ) -> None:
-    request = DeviceVoidRequest(unit="1280", logged_by="lost", reported_on=[clock.today()])
+    request = DeviceVoidRequest(unit="1280", logged_by="lost", on=clock.today())
 
     service.void_device_reports(request)
 
-    assert list(dict.fromkeys(locks)) == ["merges", "sorted area", "sorted conversation"]
+    order = ["merges", "sorted area", "sorted conversation", "sorted area_assignment"]
+    assert list(dict.fromkeys(locks)) == order
 
 
 def test_clearing_up_locks_areas_before_reports_and_assignments(

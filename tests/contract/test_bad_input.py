@@ -70,6 +70,7 @@ OF_THE_PAST = {
     "campaign POST /areas/import/void",
     "campaign POST /areas/take-back",
     "campaign POST /phones/clear-up",
+    "campaign POST /phones/clear-up/preview",
     "campaign POST /conversations/void",
     "membership POST /fees/search",
     "membership POST /members/search",

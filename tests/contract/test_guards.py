@@ -83,6 +83,7 @@ EXCEPTIONS: dict[Guards, str] = {
     UNGUARDED: (
         # These change nothing.
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
+        "preview_clear_up "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
         # New reports of conversations and doors, and the monitor's periodic report.
         "log_conversation log_conversations log_phone_reports report_status "

@@ -37,7 +37,7 @@ export type DoorBeforeTap = {
   door: string;
   state: DoorState;
   reportId?: string;
-  restores?: Pick<Item, "outcome" | "repeats">;
+  restores?: Pick<Item, "outcome" | "repeats" | "topics">;
 };
 
 /** A press of a button that made one or more reports. The log keeps the last one, so that it can be undone. */

@@ -1,8 +1,8 @@
 """Voids and corrects conversation reports.
 
 Voiding subtracts a report from the totals of its campaign and area, and publishes
-ConversationVoided. It does not subtract from the sums by topic. Instead, queries leave out a
-`topic_group` once all its reports are voided.
+ConversationVoided. It does not subtract from the sums by topic. Instead, queries limit each
+sum to the conversations that are left in its `topic_group`.
 
 What a report counts is never edited, so a correction voids the report and logs a new one.
 """

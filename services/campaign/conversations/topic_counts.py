@@ -6,7 +6,7 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, Subquery, case, delete, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import increment_all
@@ -56,7 +56,7 @@ def count_topics(
     """
     counts: dict[tuple[UUID | None, str], TopicCount] = {}
     for report in reports:
-        for topic in {PROGRAMME.topic_aliases.get(word, word) for word in topics[report.id]}:
+        for topic in _without_aliases(topics[report.id]):
             key = (report.topic_group, topic)
             if key not in counts:
                 counts[key] = TopicCount(
@@ -71,6 +71,27 @@ def count_topics(
     increment_all(session, TopicCount, list(counts.values()), "conversations")
 
 
+def uncount_topics(session: Session, door_report_id: UUID, topics: Iterable[str]) -> None:
+    """Take the topics of a door's undone conversation out of its group's sums.
+
+    Only the volunteer's phone knows them. A sum that is already shown is left as it is, because its
+    change would reveal what was said at the door. The caller must have locked the door's area.
+    """
+    groups = select(Conversation.topic_group).filter_by(door_report_id=door_report_id)
+    conditions = (
+        TopicCount.topic_group.in_(groups),
+        TopicCount.topic.in_(_without_aliases(topics)),
+        TopicCount.logged_on >= clock.today(),
+    )
+    session.execute(delete(TopicCount).where(*conditions, TopicCount.conversations <= 1))
+    lowered = update(TopicCount).values(conversations=TopicCount.conversations - 1)
+    session.execute(lowered.where(*conditions))
+
+
+def _without_aliases(words: Iterable[str]) -> set[str]:
+    return {PROGRAMME.topic_aliases.get(word, word) for word in words}
+
+
 def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
     """Return conversation counts by topic and month for a unit and the units below it.
 
@@ -79,30 +100,37 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
     """
     first_month = query.first_day.replace(day=1)
     last_month = query.last_day.replace(day=1)
-    total = func.sum(TopicCount.conversations).label("conversations")
-    statement = (
-        select(TopicCount.month, TopicCount.topic, total)
-        .where(
-            TopicCount.month.between(first_month, last_month),
-            subtree_condition(TopicCount.unit, tree, query.unit),
-            visible_topic_condition(),
-        )
-        .group_by(TopicCount.month, TopicCount.topic)
+    counts = select_visible_topics(
+        TopicCount.month.between(first_month, last_month),
+        subtree_condition(TopicCount.unit, tree, query.unit),
     )
-    key = (TopicCount.topic, TopicCount.month)
+    total = func.sum(counts.c.conversations).label("conversations")
+    key = (counts.c.topic, counts.c.month)
+    statement = select(counts.c.month, counts.c.topic, total).group_by(*key)
     return page_of_rows(session, statement, key, query, ascending=True)
 
 
-def visible_topic_condition() -> ColumnElement[bool]:
-    """Return a SQL filter for the topic counts that may be shown, as of the last midnight.
+def select_visible_topics(*conditions: ColumnElement[bool]) -> Subquery:
+    """Select the `month`, `topic` and `conversations` of topic counts, as of the last midnight.
 
-    A count covers several reports, such as one volunteer's day in an area, and is hidden only when
-    all are voided. Subtracting a single voided report would reveal the topics raised at that door.
+    A count covers a group of reports, such as one volunteer's day in an area. Subtracting one
+    voided report's topics would reveal what was said at that door. Instead, a topic counts at most
+    as many conversations as the group has left, which is the same whichever report was voided.
     """
     today = clock.today()
     midnight = clock.local_midnight(today)
-    valid_report_condition = exists().where(
-        Conversation.topic_group == TopicCount.topic_group,
-        or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),
+    left = func.sum(Conversation.count)
+    conversations = case((TopicCount.conversations < left, TopicCount.conversations), else_=left)
+    return (
+        select(TopicCount.month, TopicCount.topic, conversations.label("conversations"))
+        .join(Conversation, Conversation.topic_group == TopicCount.topic_group)
+        .where(
+            *conditions,
+            TopicCount.logged_on < today,
+            Conversation.voided_at.is_(None) | (Conversation.voided_at >= midnight),
+            # A correction is the only report that joins a group after the group's day.
+            Conversation.corrects.is_(None) | (Conversation.logged_at < midnight),
+        )
+        .group_by(TopicCount.topic_group, TopicCount.topic)
+        .subquery()
     )
-    return and_(TopicCount.logged_on < today, valid_report_condition)

@@ -1,12 +1,12 @@
 """Finds the days with door-knocking, for stepping from one day's results to the next.
 
-An *active day* is one on which an area was assigned, or a conversation was held at a door, in the
+An *active day* is one on which an area was assigned, or whose results have a conversation, in the
 unit or below it.
 """
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
-from sqlalchemy import ColumnElement, and_, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import subtree_condition
@@ -14,8 +14,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.conversations.models import Conversation
-
-ONE_DAY = timedelta(days=1)
+from services.campaign.door_knocking.day_reports import ONE_DAY, in_results_condition
 
 
 def latest_active_day(session: Session, tree: Tree, unit: str) -> date:
@@ -31,7 +30,9 @@ def active_day_before(session: Session, tree: Tree, unit: str, day: date) -> dat
         AreaAssignment.assigned_at < clock.local_midnight(day),
     )
     last_conversation = select(func.max(Conversation.held_on)).where(
-        at_door_condition(tree, unit), Conversation.voided_at.is_(None), Conversation.held_on < day
+        in_results_condition(tree, unit),
+        Conversation.voided_at.is_(None),
+        Conversation.held_on < day,
     )
     days = _days_found(session.scalar(last_assignment), session.scalar(last_conversation))
     return max(days, default=None)
@@ -43,7 +44,9 @@ def active_day_after(session: Session, tree: Tree, unit: str, day: date) -> date
         AreaAssignment.assigned_at >= clock.local_midnight(day + ONE_DAY),
     )
     next_conversation = select(func.min(Conversation.held_on)).where(
-        at_door_condition(tree, unit), Conversation.voided_at.is_(None), Conversation.held_on > day
+        in_results_condition(tree, unit),
+        Conversation.voided_at.is_(None),
+        Conversation.held_on > day,
     )
     days = _days_found(session.scalar(next_assignment), session.scalar(next_conversation))
     return min(days, default=None)
@@ -56,7 +59,3 @@ def _days_found(assigned_at: datetime | None, held_on: date | None) -> list[date
     if held_on is not None:
         days.append(held_on)
     return days
-
-
-def at_door_condition(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return and_(Conversation.arena == "door", subtree_condition(Conversation.unit, tree, unit))

@@ -119,6 +119,21 @@ class DoorKnockingEntrypoints(Service):
         return EmptyRequest()
 
     @http(
+        "POST",
+        "/phones/clear-up/preview",
+        "campaign:write",
+        max_body=MAX_BODY,
+        writes=False,
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
+    def preview_clear_up(
+        self, session: Session, tree: Tree, body: withdrawn_phones.WithdrawnPhones
+    ) -> withdrawn_phones.ClearUpPreview:
+        """Count the conversations that clearing up after some phones would void."""
+        return withdrawn_phones.preview(session, tree, body)
+
+    @http(
         "POST", "/phones/clear-up", "campaign:write", max_body=MAX_BODY, needs_recent_passkey=False
     )
     def clear_up_after_phones(
@@ -160,8 +175,8 @@ class DoorKnockingEntrypoints(Service):
     def void_device_reports(
         self, session: Session, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:
-        """Void all door-knocking and conversations that one device reported on some days."""
-        return device_void.void_days(session, tree, body)
+        """Void one phone's row in a day's results, and free the areas of its doors."""
+        return device_void.void_day(session, tree, body)
 
     @http("GET", "/door-results", "campaign:read")
     def get_door_results(

@@ -49,8 +49,10 @@ from services.campaign.conversations.permissions import (
 )
 from services.campaign.conversations.refusals import Cause, ReportRefused
 from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.topic_counts import uncount_topics
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.door_knocking import void
+from services.campaign.door_knocking.device_void import VoidedDay, is_withdrawn, list_voided_days
 from services.campaign.door_knocking.door_conversations import VISIT_SEED
 from services.campaign.door_knocking.limits import DailyLimits
 from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
@@ -95,6 +97,7 @@ class PhoneReport:
     repeats: UUID | None = None
     """Instead of `outcome`: the caller's earlier report, whose outcome this door gets again."""
     topics: Topics = field(default_factory=list)
+    """In a void: the topics of the voided conversation, which the server has not tied to it."""
     voids: UUID | None = None
     """The caller's report that shall no longer count."""
 
@@ -128,6 +131,8 @@ class PhoneReportsResponse(BatchResponse):
     """The result for each item, in request order, and the totals by status."""
 
     results: Sequence[PhoneReportResult]
+    voided: Sequence[VoidedDay]
+    """The caller's conversations of the last eight days that an officer has voided."""
 
 
 @dataclass(frozen=True)
@@ -171,12 +176,14 @@ class PhoneQueue:
         ]
 
     def add_details(self, response: BatchResponse) -> PhoneReportsResponse:
-        """Return the response with each stored item's conversations, day and cause."""
+        """Return the response with each stored item's details, and with the officers' voids."""
         results = [
             PhoneReportResult(**vars(result), **details)
             for result, details in zip(response.results, self._details, strict=True)
         ]
-        return PhoneReportsResponse(**{**vars(response), "results": results})
+        with self._database.read_only() as session:
+            voided = list_voided_days(session, self._caller.subject)
+        return PhoneReportsResponse(**{**vars(response), "results": results}, voided=voided)
 
     def _store_item(self, report: PhoneReport, details: dict[str, Any]) -> CreateResult[_Effect]:
         """Store or refuse an item, and write the further fields of its result to `details`."""
@@ -313,6 +320,10 @@ class PhoneQueue:
             self._caller.require_access(tree, stored.unit)
             check_day(self._caller, "voids", effect.day)
             _void_as_mistake(session, stored)
+            if effect.conversations and report.topics:
+                uncount_topics(session, stored.id, report.topics)
+        elif is_withdrawn(session, stored.id):
+            return replace(effect, conversations=0)  # The response's `voided` has them.
         return replace(effect, conversations=-effect.conversations)
 
     def _find_repeated_outcome(self, session: Session, _tree: Tree, report: PhoneReport) -> str:
@@ -411,8 +422,8 @@ def _void_as_mistake(session: Session, stored: StoredReport) -> None:
     if isinstance(stored, Conversation):
         void.void_conversation_and_visit(session, stored.id, "mistake")
     elif isinstance(stored, Tally):
-        tally, area = void.lock_report(session, Tally, stored.id)
-        void.void_tally(session, area, tally, "mistake")
+        tally, _ = void.lock_report(session, Tally, stored.id)
+        void.void_tally(session, tally, "mistake")
     else:
         visit, area = void.lock_report(session, Visit, stored.id)
         void.void_visits(session, {area.id: area}, [visit], "mistake")

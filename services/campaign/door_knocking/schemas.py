@@ -4,7 +4,6 @@ from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError
-from marshmallow.validate import Length
 
 from infra.core.ids import new_id
 from infra.localisation import clock
@@ -17,7 +16,6 @@ from services.campaign.fields import (
 
 MAX_PHONES = 5000
 """How many phones one request can name."""
-MAX_DAYS = 100
 
 PhoneSubject = Annotated[str, ImpersonalText(max_length=64)]
 
@@ -58,26 +56,27 @@ class TallyRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidRequest(VoidRequest):
-    """A request to void (cancel) one phone's reports in a unit and the units below it.
+    """A request to void (cancel) one row of `GET /door-results`, with that response's values.
 
-    `logged_by` identifies the phone. A door-knocking report counts as the phone's if the area was
-    assigned with that value as its `assignee`. `reported_on` lists the days on which the reports
-    arrived.
+    The row has what the phone `logged_by` has reported for the day `on`, in a unit and the units
+    below it. With `as_of`, the reports that arrived after that instant stay.
     """
 
     unit: UnitCode
     logged_by: PhoneSubject
-    reported_on: Annotated[list[Annotated[date, IsoDate(FIRST_DAY)]], Length(1, MAX_DAYS)]
+    on: Annotated[date, IsoDate(FIRST_DAY)]
+    as_of: datetime | None = None
 
     def __post_init__(self) -> None:
-        if max(self.reported_on) > clock.today():
-            raise ValidationError(
-                "A day is in the future. Use today's date or an earlier one.", "reported_on"
-            )
+        if self.on > clock.today():
+            raise ValidationError("The day is in the future. Use today or an earlier day.", "on")
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidResponse:
-    """How many of the conversations that the request covers are voided for its reason."""
+    """How many conversations the request has voided. A repeated request gets the same number.
+
+    Without `as_of`, it includes those that were voided earlier for the same reason.
+    """
 
     conversations: int

@@ -47,11 +47,16 @@ def lock_report(
 def void_visits(
     session: Session, areas: Mapping[UUID, AreaSummary], visits: Sequence[Visit], reason: str | None
 ) -> None:
-    """Void visits and undo their effect on the doors and the rounds' progress.
-
-    The caller must have locked the areas.
-    """
+    """Void visits and their conversations. The caller must have locked the areas."""
     to_void = [visit for visit in visits if visit.voided_at is None]
+    void_doors_of_visits(session, areas, to_void)
+    void_conversations_of_door_reports(session, [visit.id for visit in to_void], reason)
+
+
+def void_doors_of_visits(
+    session: Session, areas: Mapping[UUID, AreaSummary], to_void: Sequence[Visit]
+) -> None:
+    """Void valid visits, and undo their effect on the doors and the rounds' progress."""
     doors = DoorStates(session, areas, {visit.door_id for visit in to_void})
     progress = []
     visits_by_area: defaultdict[UUID, list[Visit]] = defaultdict(list)
@@ -63,7 +68,6 @@ def void_visits(
         visit.voided_at = clock.now()
     doors.save()
     add_progress(session, progress)
-    void_conversations_of_door_reports(session, [visit.id for visit in to_void], reason)
     for area_id, area_visits in visits_by_area.items():
         outbox.append(session, *_count_in_events(area_id, area_visits))
 
@@ -86,17 +90,24 @@ def _count_in_events(area_id: UUID, visits: list[Visit]) -> list[VisitsVoided]:
     ]
 
 
-def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | None) -> None:
+def void_tally(session: Session, tally: Tally, reason: str | None) -> None:
     """Void an area's door totals for a day. The caller must have locked the area."""
     if tally.voided_at is not None:
         return
+    void_doors_of_tally(session, tally)
+    void_conversations_of_door_reports(session, [tally.id], reason)
+
+
+def void_doors_of_tally(session: Session, tally: Tally) -> None:
+    """Void a valid tally, and undo its doors' effect on the round's progress."""
     tally.voided_at = clock.now()
     reached = tally.declined + tally.return_later + tally.conversation
     doors = tally.no_answer + reached
-    # The conversations are subtracted from the round when their reports are voided, below.
-    progress = RoundProgress(area.id, tally.round, doors=-doors, reached=-reached, conversations=0)
+    # The conversations are subtracted from the round when their reports are voided.
+    progress = RoundProgress(
+        tally.area_id, tally.round, doors=-doors, reached=-reached, conversations=0
+    )
     add_progress(session, [progress])
-    void_conversations_of_door_reports(session, [tally.id], reason)
     event = from_attributes(VisitsVoided, tally, visited_on=tally.on)
     outbox.append(session, event)
 

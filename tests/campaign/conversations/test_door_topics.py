@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
+from math import inf
 from uuid import UUID, uuid4
 
 import pytest
@@ -12,6 +13,7 @@ from infra.core.errors import Invalid
 from infra.database import Database
 from infra.domain.organisation import units
 from infra.localisation import clock
+from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Visit
 from services.campaign.conversations.corrections import correct_conversation
@@ -19,6 +21,7 @@ from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_topic_months
 from services.campaign.door_knocking import device_void, void
+from services.campaign.door_knocking.phone_reports import PhoneQueue, PhoneReport
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, VisitRequest
 from tests.campaign.factories.visits import (
     DAY,
@@ -141,6 +144,55 @@ def test_voiding_one_visit_does_not_change_topic_counts(
     assert counts(any_database) == {"skola": 1, "vård": 1}
 
 
+def undo(database: Database, visit: VisitRequest, *topics: str) -> None:
+    """Send a void from the visit's phone, with the topics that the phone still knows."""
+    caller = Caller(subject="7", unit="1280", scopes=frozenset({"campaign:report"}), expires=inf)
+    item = PhoneReport(
+        id=uuid4(), unit="1280", made_at=clock.now(), voids=visit.id, topics=list(topics)
+    )
+    queue = PhoneQueue(caller, database, units.load_tree, lambda _: False)
+    [result] = queue.store_part({0: item}, 1)
+    assert result.problem is None
+
+
+def test_undo_takes_its_topics_out_once(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b")
+    undone = talk(any_database, area_id, "c", "skola", "vård")
+
+    for _ in range(2):
+        undo(any_database, undone, "skola", "vård")
+
+    at(MIDNIGHT)
+    assert counts(any_database) == {"skola": 1}
+
+
+def test_undo_leaves_a_sum_that_is_already_shown(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola")
+    undone = talk(any_database, area_id, "b", "vård")
+    at(MIDNIGHT)
+
+    undo(any_database, undone, "vård")
+
+    at(MIDNIGHT + DAY)
+    assert counts(any_database) == {"skola": 1, "vård": 1}
+
+
+def test_topic_counts_no_more_conversations_than_are_left(
+    any_database: Database, at: SetClock
+) -> None:
+    area_id = make_assigned_area(any_database)
+    corrected, _, undone = (talk(any_database, area_id, door, "skola") for door in "abc")
+
+    undo(any_database, undone, "skola")
+    undo(any_database, corrected)
+
+    at(MIDNIGHT)
+    assert counts(any_database) == {"skola": 1}
+
+
 def test_topics_from_voided_device_are_subtracted_the_next_day(
     any_database: Database, at: SetClock
 ) -> None:
@@ -149,10 +201,10 @@ def test_topics_from_voided_device_are_subtracted_the_next_day(
     talk(any_database, area_id, "b", "vård")
     talk(any_database, make_assigned_area(any_database), "a", "vård")
     at(MIDNIGHT + SECOND)
-    phone = DeviceVoidRequest(unit="SE", logged_by="stolen", reported_on=[START.date()])
+    phone = DeviceVoidRequest(unit="SE", logged_by="stolen", on=START.date())
 
     with any_database.transaction() as session:
-        device_void.void_days(session, units.load_tree(session), phone)
+        device_void.void_day(session, units.load_tree(session), phone)
 
     assert counts(any_database) == {"skola": 1, "vård": 2}
     at(MIDNIGHT + DAY)

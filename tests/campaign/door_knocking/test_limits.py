@@ -80,10 +80,26 @@ def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) 
     mistake = phone.post("/conversations", phone.report(300)).json()
     assert phone.post(f"/conversations/{mistake['id']}/void", {"reason": "mistake"}).ok
     assert phone.post("/conversations", phone.report(300)).status_code == 201
-    device = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": [str(clock.today())]}
+    device = {"unit": phone.unit, "logged_by": phone.subject, "on": str(clock.today())}
     phone.as_officer("/conversations/void", {**device, "reason": "withdrawn"})
     assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
     assert phone.conversations() == 0
+
+
+def test_next_report_tells_the_phone_of_an_officers_void_but_not_of_its_own(phone: Phone) -> None:
+    def send(report: dict[str, object]) -> object:
+        return phone.post("/phone-reports", {"items": [report]}).json()["voided"]
+
+    undone = phone_report(phone.unit, count=2)
+    withdrawn = phone.door(phone.take_area(), None)
+    assert phone.causes(undone, withdrawn, phone_report(phone.unit, count=4)) == [None] * 3
+    assert send(phone_report(phone.unit, voids=undone["id"])) == []
+    row = {"unit": phone.unit, "logged_by": phone.subject, "on": str(clock.today())}
+    phone.as_officer("/conversations/void", {**row, "reason": "withdrawn"})
+
+    assert send(phone_report(phone.unit)) == [{"day": row["on"], "conversations": 5}]
+    late_undo = {"items": [phone_report(phone.unit, voids=withdrawn["id"])]}
+    assert phone.post("/phone-reports", late_undo).json()["results"][0]["conversations"] == 0
 
 
 @pytest.mark.slow
@@ -99,7 +115,7 @@ def test_voided_reports_still_count_towards_daily_report_limit(phone: Phone) -> 
     for size in (250, 250, 250, 246):
         reports = [phone.report(1) for _ in range(size)]
         assert phone.post("/conversations/batch", {"items": reports}).json()["created"] == size
-        day = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": [str(clock.today())]}
+        day = {"unit": phone.unit, "logged_by": phone.subject, "on": str(clock.today())}
         phone.as_officer("/conversations/void", {**day, "reason": "mistake"})
     assert phone.causes(phone.door(tallied, None, "declined")) == [None]
     queue = [phone.door(tallied, None, "declined"), {**repeat, "id": str(uuid4())}]

@@ -10,7 +10,7 @@ from infra.domain.organisation import units
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.campaign.areas.summaries import get_area_summary
-from services.campaign.door_knocking.device_void import void_days
+from services.campaign.door_knocking.device_void import void_day
 from services.campaign.door_knocking.results import DoorResultsResponse, door_results
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, TallyRequest
 from services.campaign.door_knocking.tallies import log_tally
@@ -49,8 +49,8 @@ def play_canvass(database: Database) -> DeviceVoidRequest:
     with database.transaction() as session:
         log_tally(session, load_tree(session), get_area_summary(session, tallied), tally)
         make_conversation(session, held_on=ON, logged_by=None, count=5, topics=["vård"])
-        make_conversation(session, held_on=ON, arena="phone")
-    return DeviceVoidRequest(unit="1280", logged_by="a", reported_on=[clock.today()])
+        make_conversation(session, held_on=ON, arena="phone", logged_by=None)
+    return DeviceVoidRequest(unit="1280", logged_by="a", on=ON)
 
 
 def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database) -> None:
@@ -65,22 +65,8 @@ def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database)
     assert day.conversations == 7
     rows = [(r.logged_by, r.doors, r.conversations, len(r.areas)) for r in day.reporters]
     assert rows == [(None, 0, 5, 0), ("a", 2, 1, 1), ("b", 10, 1, 1)]
-    assert day.reporters[1].reported_on == [ON + DAY]
     assert results(database, ON + DAY).declined == 1
     assert results(database, unit="1281").reporters == []
-
-
-def test_every_day_on_which_a_phones_reports_arrived_is_listed(
-    database: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    for arrival in (START, START + DAY, START + 2 * DAY):
-        monkeypatch.setattr(clock, "now", lambda now=arrival: now)
-        with database.transaction() as session:
-            make_conversation(session, held_on=ON, logged_by="a")
-
-    (phone,) = results(database).reporters
-
-    assert phone.reported_on == [ON, ON + DAY, ON + 2 * DAY]
 
 
 def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
@@ -91,7 +77,6 @@ def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
     assert day.on == ON
     assert day.doors == 12
     assert day.conversations == 7
-    assert day.reporters[1].reported_on == [ON + DAY]
 
 
 def test_topics_appear_and_leave_only_at_midnight(
@@ -109,7 +94,7 @@ def test_topics_appear_and_leave_only_at_midnight(
     assert topics_on(1) == [("vård", 5), ("skola", 1)]
 
     with database.transaction() as session:
-        void_days(session, units.load_tree(session), request)
+        void_day(session, units.load_tree(session), request)
 
     assert [reporter.logged_by for reporter in results(database).reporters] == [None, "b"]
     assert topics_on(1) == [("vård", 5), ("skola", 1)]
@@ -121,7 +106,7 @@ def test_latest_day_is_the_default_and_names_its_neighbours(database: Database) 
     make_assigned_area(database)
     with database.transaction() as session:
         make_conversation(session, held_on=ON - 5 * DAY)
-        make_conversation(session, held_on=ON - 2 * DAY, arena="phone")
+        make_conversation(session, held_on=ON - 2 * DAY, arena="phone", logged_by=None)
 
     latest = results(database, None)
     first = results(database, ON - 5 * DAY)

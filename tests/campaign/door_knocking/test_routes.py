@@ -163,7 +163,7 @@ def test_visits_can_be_voided_individually_or_by_device(
     volunteer = campaign.token(REPORT, "1280", subject="undone")
     voided = [campaign.report(undo, token=volunteer) for _ in range(2)]
     _, doors = campaign.get(f"/areas/{areas['undone']}/next")
-    device = {"unit": "1280", "logged_by": "undone", "reported_on": [clock.today().isoformat()]}
+    device = {"unit": "1280", "logged_by": "undone", "on": one["made_at"][:10]}
     rest = [campaign.post("/conversations/void", device) for _ in range(2)]
     _, progress = campaign.get(f"/areas/{areas['undone']}")
 

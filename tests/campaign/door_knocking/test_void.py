@@ -7,7 +7,7 @@ through an area, in which each door counts once. A door is *reached* if somebody
 Conversations are counted in two places, which must agree: in the campaign's progress
 (`in_campaign`), and in the published events from which goals are counted (`in_events`).
 
-A *device* is a volunteer's phone. An officer can void all that one device reported on one day.
+A *device* is a volunteer's phone. An officer can void all that one device reported for one day.
 """
 
 from datetime import date
@@ -24,7 +24,7 @@ from services.campaign.conversations.corrections import correct_conversation
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import log_conversation
-from services.campaign.door_knocking.device_void import void_days
+from services.campaign.door_knocking.device_void import void_day
 from services.campaign.door_knocking.schemas import DeviceVoidRequest
 from services.campaign.door_knocking.tallies import Tally
 from services.campaign.door_knocking.void import (
@@ -206,8 +206,8 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
 
     for _ in range(2):  # A retry must not subtract twice.
         with database.transaction() as session:
-            stored, area = lock_report(session, Tally, mistake.id)
-            void_tally(session, area, stored, None)
+            stored, _ = lock_report(session, Tally, mistake.id)
+            void_tally(session, stored, None)
 
     # Only the valid tally remains: 11 doors, of which all but the 4 without an answer opened.
     assert round_totals(database, area_id) == [
@@ -247,13 +247,11 @@ def report_three_conversations(database: Database, campaign_id: UUID, device: st
     return areas
 
 
-def void_device_in_skane(database: Database, device: str, *days: date) -> int:
-    """Void what the device reported in Skåne on these days. Return how many conversations."""
-    request = DeviceVoidRequest(
-        unit="skane", logged_by=device, reported_on=list(days), reason="withdrawn"
-    )
+def void_device_in_skane(database: Database, device: str, day: date) -> int:
+    """Void what the device reported in Skåne on a day. Return how many conversations."""
+    request = DeviceVoidRequest(unit="skane", logged_by=device, on=day, reason="withdrawn")
     with database.transaction() as session:
-        return void_days(session, units.load_tree(session), request).conversations
+        return void_day(session, units.load_tree(session), request).conversations
 
 
 def test_voiding_device_reverts_each_kind_of_report_once(
@@ -261,7 +259,7 @@ def test_voiding_device_reverts_each_kind_of_report_once(
 ) -> None:
     areas = report_three_conversations(database, campaign_id, device="lost")
 
-    first_try = void_device_in_skane(database, "lost", TODAY - DAY, TODAY)
+    first_try = void_device_in_skane(database, "lost", TODAY)
     retry = void_device_in_skane(database, "lost", TODAY)
 
     assert first_try == 3
@@ -276,7 +274,7 @@ def test_voiding_device_reverts_each_kind_of_report_once(
 def test_voiding_device_is_limited_to_given_day(database: Database, campaign_id: UUID) -> None:
     report_three_conversations(database, campaign_id, device="lost")
 
-    voided = void_device_in_skane(database, "lost", TODAY - DAY, TODAY - 3 * DAY)
+    voided = void_device_in_skane(database, "lost", TODAY - DAY)
 
     assert voided == 0
     assert conversation_totals(database, campaign_id) == ConversationTotals(

@@ -91,8 +91,8 @@ def test_reported_doors_stay_and_queued_visits_go_to_the_successor(database: Dat
     with database.transaction() as session:
         tree = load_tree(session)
         assert [door_results(session, tree, unit, ON).doors for unit in ("1280", "1281")] == [11, 1]
-        stored, area = lock_report(session, Tally, tally.id)
-        void_tally(session, area, stored, "mistake")
+        stored, _ = lock_report(session, Tally, tally.id)
+        void_tally(session, stored, "mistake")
     void_visit(database, visit.id)
     events = published_events(database)
     for name, units in (("logged", ["1280", "1280", "1281"]), ("voided", ["1280", "1280"])):

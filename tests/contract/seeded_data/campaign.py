@@ -576,6 +576,13 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
+    "campaign POST /phones/clear-up/preview": Example(
+        lambda seeded: {
+            "unit": seeded.home,
+            "phones": [{"subject": "v-lost", "since": f"{RECENT}T10:00:00Z"}],
+        },
+        replay="differs",
+    ),
     "campaign POST /areas/hand-out": Example(_hand_out, conflict={"mode": "tally"}),
     "campaign POST /areas/take-back": Example(
         lambda seeded: {"unit": seeded.home, "assignees": ["v-lost"]}, replay="harmless"
@@ -673,7 +680,7 @@ EXAMPLES = {
         lambda seeded: {
             "unit": seeded.home,
             "logged_by": "v-lost",
-            "reported_on": [str(TODAY)],
+            "on": str(TODAY),
             "reason": "withdrawn",
         },
         replay="harmless",

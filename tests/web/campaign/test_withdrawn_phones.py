@@ -47,7 +47,7 @@ def test_withdrawal_voids_reports_and_frees_areas(
     expect(phones).to_have_count(3)
     dialog = page.get_by_role("dialog")
     click(phones.first, "Stäng av")
-    dialog.get_by_label("Stryk rapporterna").check()
+    dialog.get_by_label("med 100 samtal").check()
     check_accessibility(page)
     click(dialog, "Bekräfta")
     expect(page.get_by_text("Rapporterna är strukna, med 100 samtal.")).to_be_visible()
@@ -56,7 +56,8 @@ def test_withdrawal_voids_reports_and_frees_areas(
     click(phones.first, "Städa upp")
     dialog.get_by_label("Stryk rapporterna").check()
     dialog.get_by_label("Alla 3 telefoner").check()
+    expect(dialog.get_by_label("med 200 samtal")).to_be_checked()
     click(dialog, "Bekräfta")
-    expect(page.get_by_text("Rapporterna är strukna, med 300 samtal.")).to_be_visible()
+    expect(page.get_by_text("Rapporterna är strukna, med 200 samtal.")).to_be_visible()
     assert conversations_on_board(embedded, UNIT) == 0
     assert count_free_areas(embedded) == 3

@@ -27,7 +27,7 @@ export const limits = {
   ConversationRequest: {"unit": {"maxLength": 64}, "count": {"min": 1, "max": 500}, "logged_by": {"maxLength": 64}, "workplace": {"maxLength": 200}, "topics": {"maxItems": 20, "items": {"maxLength": 50}}},
   ConversationsBatch: {"items": {"maxItems": 1000}},
   CorrectionRequest: {"unit": {"maxLength": 64}, "count": {"min": 1, "max": 500}, "logged_by": {"maxLength": 64}, "workplace": {"maxLength": 200}, "topics": {"maxItems": 20, "items": {"maxLength": 50}}},
-  DeviceVoidRequest: {"unit": {"maxLength": 64}, "logged_by": {"maxLength": 64}, "reported_on": {"maxItems": 100}},
+  DeviceVoidRequest: {"unit": {"maxLength": 64}, "logged_by": {"maxLength": 64}},
   DistrictFeature: {"code": {"maxLength": 32}, "name": {"maxLength": 180}},
   DistrictResult: {"code": {"maxLength": 32}, "name": {"maxLength": 180}},
   DistrictsRequest: {"unit": {"maxLength": 64}, "districts": {"maxItems": 2000}},
@@ -84,6 +84,7 @@ export const limits = {
   Votes: {"eligible": {"min": 0, "max": 1000000}, "voted": {"min": 0, "max": 1000000}, "valid": {"min": 0, "max": 1000000}, "party": {"min": 0, "max": 1000000}},
   WithdrawConsultationRequest: {"reason": {"maxLength": 200}},
   WithdrawnPhone: {"subject": {"maxLength": 64}},
+  WithdrawnPhones: {"unit": {"maxLength": 64}, "phones": {"maxItems": 5000}},
   WorkplaceChange: {"name": {"maxLength": 200}},
   WorkplaceRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 200}},
 };

@@ -12,7 +12,7 @@
  */
 
 /** @import { Values } from "../../ui/fields.js" */
-import { getAll, post } from "../../api/client.js";
+import { getAll, lookUp, post } from "../../api/client.js";
 import { formatDay } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
@@ -37,6 +37,26 @@ async function fetchFirstSessions({ unit, link_id }) {
 }
 
 /**
+ * Returns the phones as the campaign service wants them: each with the time from which its reports are voided.
+ *
+ * @param {PhoneSession[]} firstSessions
+ */
+const describePhones = (firstSessions) =>
+  firstSessions.map(({ subject, opened_at }) => ({ subject, since: opened_at }));
+
+/**
+ * Counts the conversations that a void would remove. Returns null while the campaign service is down, since a lost
+ * phone must be withdrawn even then.
+ *
+ * @param {string} unit
+ * @param {PhoneSession[]} firstSessions
+ */
+const previewVoid = (unit, firstSessions) =>
+  lookUp("/campaign/phones/clear-up/preview", { body: { unit, phones: describePhones(firstSessions) } }).catch(
+    () => null,
+  );
+
+/**
  * @param {PhoneSession} session Any session of the phone to withdraw.
  */
 export const openWithdrawForm = (session) =>
@@ -45,24 +65,39 @@ export const openWithdrawForm = (session) =>
     const firstSessions = await fetchFirstSessions(session);
     const phoneCount = firstSessions.size;
     const firstSession = firstSessions.get(session.subject) ?? session;
-    const firstDay = formatDay(firstSession.opened_at);
+    const [ofPhone, ofLink] = await Promise.all([
+      previewVoid(session.unit, [firstSession]),
+      phoneCount > 1 ? previewVoid(session.unit, [...firstSessions.values()]) : null,
+    ]);
+    /** @param {Values} values */
+    const previewOf = (values) => (values.isChecked("link") ? ofLink : ofPhone);
+    /** @param {Values} values */
+    function describeVoid(values) {
+      const earliest = values.isChecked("link")
+        ? [...firstSessions.values()].map(({ opened_at }) => opened_at).sort()[0]
+        : firstSession.opened_at;
+      const day = formatDay(earliest);
+      const count = previewOf(values)?.conversations;
+      return count === undefined ? t("phones.void_uncounted", { day }) : t("phones.void_reports", { day, count });
+    }
     openFormDialog({
       title: t("phones.withdraw_title", { name: phoneName(session.subject) }),
       submitLabel: t("phones.confirm"),
       fields: (fields) => html`
         <p>${t("phones.consequence")}</p>
         ${fields.checkbox("areas", t("phones.free_areas"), { value: true })}
-        ${fields.checkbox("reports", t("phones.void_reports", { day: firstDay }))}
+        ${fields.checkbox("reports", describeVoid(fields.values))}
         ${phoneCount > 1 ? fields.checkbox("link", t("phones.whole_link", { count: phoneCount })) : nothing}`,
-      save: (values) => withdraw(session, values),
+      save: (values) => withdraw(session, values, previewOf(values)?.as_of),
     });
   });
 
 /**
  * @param {PhoneSession} session
  * @param {Values} values
+ * @param {string} [as_of] When the conversations that the form names were counted.
  */
-async function withdraw(session, values) {
+async function withdraw(session, values, as_of) {
   const isWholeLink = values.isChecked("link");
   if (isWholeLink) {
     await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: session.link_id }, body: {} });
@@ -72,7 +107,7 @@ async function withdraw(session, values) {
   }
   const hasMoreToDo = values.isChecked("reports") || values.isChecked("areas");
   if (!hasMoreToDo) return { successMessage: t("phones.withdrawn") };
-  return secondStep(() => clearUp(session, values), {
+  return secondStep(() => clearUp(session, values, as_of), {
     done: ({ conversations }) => {
       const sentences = [t("phones.withdrawn")];
       if (values.isChecked("areas")) sentences.push(t("phones.areas_freed"));
@@ -88,15 +123,17 @@ async function withdraw(session, values) {
  *
  * @param {PhoneSession} session
  * @param {Values} values
+ * @param {string} [as_of]
  */
-async function clearUp(session, values) {
+async function clearUp(session, values, as_of) {
   // Fetch again, because more phones may have opened the link since the form was opened.
   const firstSessions = await fetchFirstSessions(session);
   const own = firstSessions.get(session.subject) ?? session;
   const withdrawn = values.isChecked("link") ? [...firstSessions.values()] : [own];
   const body = {
     unit: session.unit,
-    phones: withdrawn.map(({ subject, opened_at }) => ({ subject, since: opened_at })),
+    phones: describePhones(withdrawn),
+    as_of,
     voids_reports: values.isChecked("reports"),
     frees_areas: values.isChecked("areas"),
   };

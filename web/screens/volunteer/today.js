@@ -77,11 +77,23 @@ function findAddedCount(reportId) {
   return queue.find(({ body }) => body.id === reportId);
 }
 
+/**
+ * Returns a report's topics as a field for its void or its repeat, if the phone still knows them. The server does not.
+ * @param {string} reportId
+ */
+function topicsField(reportId) {
+  const { last, queue } = log;
+  const topics = last?.ids.includes(reportId)
+    ? last.topics
+    : queue.find(({ body }) => body.id === reportId)?.body.topics;
+  return topics?.length ? { topics } : {};
+}
+
 /** @param {string} reportId */
 function createVoid(reportId) {
   const added = findAddedCount(reportId);
-  if (!added || added.conversations === null) return createEntry({ voids: reportId }, null);
-  return createEntry({ voids: reportId }, -added.conversations, added.day);
+  if (!added || added.conversations === null) return createEntry({ voids: reportId, ...topicsField(reportId) }, null);
+  return createEntry({ voids: reportId, ...topicsField(reportId) }, -added.conversations, added.day);
 }
 
 /**
@@ -110,10 +122,10 @@ function snapshotDoor(area, door) {
   const reportId = area.reports[door];
   if (!reportId) return { door, state };
   const unsentReport = log.queue.find(({ body }) => body.id === reportId)?.body;
-  if (!unsentReport) return { door, state, reportId, restores: { repeats: reportId } };
+  if (!unsentReport) return { door, state, reportId, restores: { repeats: reportId, ...topicsField(reportId) } };
   // The server may yet refuse an unsent report, so copy it instead of referring to it. It has one of these two fields.
   const { outcome, repeats } = unsentReport;
-  return { door, state, reportId, restores: { outcome, repeats } };
+  return { door, state, reportId, restores: { outcome, repeats, ...topicsField(reportId) } };
 }
 
 /**

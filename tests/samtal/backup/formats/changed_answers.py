@@ -22,6 +22,7 @@ CHANGED: dict[int, dict[str, str]] = {
     2: {
         "membership GET */export *latest_departure*": "somebody who has never left has none",
         "membership GET /me/access-log *": "it lists only the latest reading for mail",
+        "campaign GET /door-results reporters.reported_on": "a void goes by the day held",
     },
 }
 """Fields that are gone or have another value, each with the reason. They are not compared."""

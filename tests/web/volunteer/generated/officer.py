@@ -112,9 +112,8 @@ class Officer:
     def void_reports_of_phone(self) -> None:
         subject = self._random.choice(self.subjects)
         reports = [report for report in self._stored_reports() if report.subject == subject]
-        days = sorted({str(report.arrived_on) for report in reports})
-        if days:
-            body = {"unit": self.unit, "logged_by": subject, "reported_on": days}
+        for day in sorted({clock.day_of(report.made_at) for report in reports}):
+            body = {"unit": self.unit, "logged_by": subject, "on": str(day)}
             self.call("POST", "campaign", "/conversations/void", {**body, "reason": "withdrawn"})
         for report in reports:
             report.is_voided_by_officer = True

@@ -4,9 +4,8 @@
  * Volunteers have no accounts, so the table has a row for each phone. The API calls such a row a reporter, and identifies
  * the phone by `logged_by`. Reports that came from no phone share one row, whose `logged_by` is null.
  *
- * The page shows the day on which the doors were knocked, but reports are voided by the day on which they arrived. The two
- * can differ: a phone that lost coverage on Monday may send the rest of Monday's doors on Tuesday. Its `reported_on` then
- * lists both days.
+ * A row has all that the phone has reported for the day, at doors and elsewhere, whenever it arrived. Its void removes
+ * just that: `as_of` keeps what has arrived since the page read the results.
  */
 
 /** @import { Screen } from "../../../types.js" */
@@ -34,7 +33,7 @@ const DOOR_RETENTION_DAYS = 30;
 export default function doorResults({ unit, query }) {
   const on = query.get("on") ?? undefined;
   const day = createResource(() => get("/campaign/door-results", { query: { unit: unit.code, on } }));
-  const table = reporterTable(unit.code);
+  const table = reporterTable((reporter) => day.value && voidReports(unit.code, day.value, reporter));
   /** @param {Results} value */
   const renderContent = (value) =>
     value.reporters.length
@@ -60,8 +59,9 @@ function renderDayCard({ on, earlier, later }, content) {
 /** @param {Results} results */
 const renderTotals = (results) => html`
   ${renderNumbers([
-    [t("doors.at_doors"), results.conversations],
-    [t("doors.knocked"), results.doors],
+    [t("doors.at_doors"), results.conversations - results.elsewhere],
+    [t("results.elsewhere"), results.elsewhere],
+    [t("results.knocks"), results.doors],
     [t("results.no_answer"), results.no_answer],
     [t("results.declined"), results.declined],
     [t("results.return_later"), results.return_later],
@@ -71,27 +71,39 @@ const renderTotals = (results) => html`
 /** @param {Results} results */
 function renderTopicsCard({ on, topics }) {
   const none = emptyState(t(on < today() ? "results.no_topics" : "results.topics_tomorrow"));
-  return card({ title: t("results.topics") }, topics.length ? renderTopicBars(topics) : none);
+  const bars = html`${renderTopicBars(topics)}<p class="soft">${t("results.topics_about")}</p>`;
+  return card({ title: t("results.topics") }, topics.length ? bars : none);
 }
 
 /**
- * Asks first, and then voids everything that a phone sent on these days, so that it no longer counts.
+ * Asks first, and then voids a phone's row, so that it no longer counts.
  * @param {string} unit
- * @param {string} logged_by
- * @param {string[]} arrivalDays
+ * @param {Results} results
+ * @param {Reporter} reporter
  */
-function voidReports(unit, logged_by, arrivalDays) {
+function voidReports(unit, { on, as_of }, reporter) {
+  const logged_by = reporter.logged_by ?? "";
   const question = {
     title: t("results.void_title", { name: phoneName(logged_by) }),
-    message: t("results.void_about", { days: arrivalDays.map(formatDay).join(", ") }),
+    message: t("results.void_about", {
+      conversations: t("results.conversation_count", { count: reporter.conversations }),
+      knocks: t("results.knock_count", { count: reporter.doors }),
+      day: formatDay(on),
+    }),
     confirmLabel: t("results.void"),
   };
   return confirmAndMutate(question, async () => {
-    await post("/campaign/conversations/void", {
-      body: { unit, logged_by, reported_on: arrivalDays, reason: "withdrawn" },
+    const { conversations } = await post("/campaign/conversations/void", {
+      body: { unit, logged_by, on, as_of, reason: "withdrawn" },
     });
-    return { successMessage: t("results.voided") };
+    return { successMessage: t("phones.reports_voided", { count: conversations }) };
   });
+}
+
+/** @param {Reporter} reporter */
+function renderConversationsCell({ conversations, elsewhere }) {
+  const detail = html`<small class="detail">${t("results.of_which_elsewhere", { count: elsewhere })}</small>`;
+  return html`${formatNumber(conversations)}${elsewhere ? detail : nothing}`;
 }
 
 /** @param {Reporter} reporter */
@@ -103,16 +115,16 @@ function renderNameCell({ logged_by, areas }) {
 }
 
 /**
- * @param {string} unit
+ * @param {(reporter: Reporter) => unknown} onVoid
  * @returns {Table<Reporter>}
  */
-function reporterTable(unit) {
+function reporterTable(onVoid) {
   /** @param {Reporter} reporter */
-  const renderVoidButton = ({ logged_by, reported_on: arrivalDays }) =>
-    logged_by &&
-    button(t("results.void"), () => voidReports(unit, logged_by, arrivalDays), {
+  const renderVoidButton = (reporter) =>
+    reporter.logged_by &&
+    button(t("results.void"), () => onVoid(reporter), {
       variant: "tertiary",
-      ariaContext: phoneName(logged_by),
+      ariaContext: phoneName(reporter.logged_by),
     });
   return new Table({
     label: t("results.phones"),
@@ -120,8 +132,8 @@ function reporterTable(unit) {
     empty: nothing,
     columns: [
       { label: t("doors.phone"), cell: renderNameCell },
-      { label: t("doors.doors"), cell: (row) => formatNumber(row.doors), isNumber: true },
-      { label: t("doors.conversations"), cell: (row) => formatNumber(row.conversations), isNumber: true },
+      { label: t("results.knocks"), cell: (row) => formatNumber(row.doors), isNumber: true },
+      { label: t("doors.conversations"), cell: renderConversationsCell, isNumber: true },
       { cell: renderVoidButton },
     ],
   });

@@ -491,7 +491,11 @@ export default {
   "phones.still_to_clean_up":
     "Access is withdrawn, but the areas and reports are not dealt with. You can also choose “Clean up” later.",
   "phones.until": "Valid until",
-  "phones.void_reports": "Void the reports from {day} on. This cannot be undone.",
+  "phones.void_reports": {
+    one: "Void the reports from {day} on, with {count} conversation. This cannot be undone.",
+    other: "Void the reports from {day} on, with {count} conversations. This cannot be undone.",
+  },
+  "phones.void_uncounted": "Void the reports from {day} on. They cannot be counted right now. This cannot be undone.",
   "phones.whole_link": "All {count} phones on the same link",
   "phones.withdraw": "Withdraw access",
   "phones.withdrawn": "Access is withdrawn.",
@@ -535,12 +539,18 @@ export default {
   "results.void": "Void the reports",
   "results.void_title": "Void the reports of {name}?",
   "results.void_about":
-    "All doors and conversations that the phone sent on {days} stop counting. This cannot be undone.",
-  "results.voided": "The reports are voided.",
+    "{conversations} and {knocks} from {day} stop counting, and the doors can be knocked on again. This cannot be undone.",
+  "results.conversation_count": { one: "{count} conversation", other: "{count} conversations" },
+  "results.knock_count": { one: "{count} knock", other: "{count} knocks" },
+  "results.knocks": "Knocks",
+  "results.elsewhere": "Conversations elsewhere",
+  "results.of_which_elsewhere": "{count} of them elsewhere",
+  "results.topics_about":
+    "Times that each topic was noted. No topic is tied to a door, so a door that is corrected later may leave its topics here.",
 
   "topics.title": "What people bring up, {year}",
   "topics.about":
-    "The number of conversations about the most common topics. Today’s reports are included from tomorrow.",
+    "Times that the most common topics were noted in a conversation. Today’s reports and corrections are included from tomorrow. A door that is corrected later may leave its topics here.",
   "topics.ask": "Ask the members about a topic",
   "topics.continue": "Continue",
   "topics.by_month": "All topics, month by month",

@@ -477,7 +477,11 @@ export default {
   "phones.still_to_clean_up":
     "Åtkomsten är avstängd, men områdena och rapporterna är inte åtgärdade. Du kan också välja ”Städa upp” senare.",
   "phones.until": "Gäller till",
-  "phones.void_reports": "Stryk rapporterna från och med {day}. Det går inte att ångra.",
+  "phones.void_reports": {
+    one: "Stryk rapporterna från och med {day}, med {count} samtal. Det går inte att ångra.",
+    other: "Stryk rapporterna från och med {day}, med {count} samtal. Det går inte att ångra.",
+  },
+  "phones.void_uncounted": "Stryk rapporterna från och med {day}. De kan inte räknas just nu. Det går inte att ångra.",
   "phones.whole_link": "Alla {count} telefoner på samma länk",
   "phones.withdraw": "Stäng av",
   "phones.withdrawn": "Åtkomsten är avstängd.",
@@ -518,11 +522,19 @@ export default {
   "results.no_topics": "Det finns inga ämnen att visa. De visas dagen efter att rapporten kom.",
   "results.void": "Stryk rapporterna",
   "results.void_title": "Stryka rapporterna från {name}?",
-  "results.void_about": "Alla dörrar och samtal som telefonen skickade {days} slutar räknas. Det går inte att ångra.",
-  "results.voided": "Rapporterna är strukna.",
+  "results.void_about":
+    "{conversations} och {knocks} från {day} slutar räknas, och ni kan knacka på dörrarna igen. Det går inte att ångra.",
+  "results.conversation_count": { one: "{count} samtal", other: "{count} samtal" },
+  "results.knock_count": { one: "{count} knackning", other: "{count} knackningar" },
+  "results.knocks": "Knackningar",
+  "results.elsewhere": "Samtal på annan plats",
+  "results.of_which_elsewhere": "varav {count} på annan plats",
+  "results.topics_about":
+    "Antal gånger som varje ämne har noterats. Inget ämne är knutet till en dörr, så ämnena från en dörr som rättas senare kan stå kvar.",
 
   "topics.title": "Det här tar folk upp, {year}",
-  "topics.about": "Antal samtal om de vanligaste ämnena. Dagens rapporter kommer med i morgon.",
+  "topics.about":
+    "Antal gånger som de vanligaste ämnena har noterats i ett samtal. Dagens rapporter och rättelser kommer med i morgon. Ämnena från en dörr som rättas senare kan stå kvar.",
   "topics.ask": "Fråga medlemmarna om ett ämne",
   "topics.continue": "Fortsätt",
   "topics.by_month": "Alla ämnen, månad för månad",

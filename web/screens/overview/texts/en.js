@@ -79,7 +79,7 @@ export default {
   "overview.step.took_task": "Took a task",
   "overview.support.branch": "{Branch.other} that need support",
   "overview.support.district": "{District.other} that need support",
-  "overview.topics_about": "Conversations since {day}. Today's reports are included from tomorrow.",
+  "overview.topics_about": "Times noted in a conversation since {day}. Today's reports are included from tomorrow.",
 
   "week.title": "Yours to do",
   "week.nothing": "Nothing is waiting for you.",

@@ -83,7 +83,7 @@ export default {
   "overview.step.took_task": "Tog en syssla",
   "overview.support.branch": "{Branch.other} som behöver stöd",
   "overview.support.district": "{District.other} som behöver stöd",
-  "overview.topics_about": "Samtal sedan {day}. Dagens rapporter kommer med i morgon.",
+  "overview.topics_about": "Antal gånger som ämnet har noterats sedan {day}. Dagens rapporter kommer med i morgon.",
 
   "week.title": "Att göra",
   "week.nothing": "Inget väntar på dig.",

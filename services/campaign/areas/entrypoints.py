@@ -64,10 +64,9 @@ class AreaEntrypoints(Service):
     )
     def import_areas(
         self, session: Session, tree: Tree, body: imports.AreaImportRequest
-    ) -> EmptyRequest:
+    ) -> imports.AreaImportResponse:
         """Create the areas of an address list or an election district, either all or none."""
-        imports.import_areas(session, tree, body)
-        return EmptyRequest()
+        return imports.import_areas(session, tree, body)
 
     @http(
         "POST",

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Annotated
 from uuid import UUID
 
@@ -10,6 +10,7 @@ from marshmallow import ValidationError
 from marshmallow.validate import Length
 from sqlalchemy.orm import Session
 
+from infra.core.chunks import in_chunks
 from infra.core.errors import Problem, invalid
 from infra.core.ids import new_id
 from infra.database import insert_ignore
@@ -17,15 +18,24 @@ from infra.database.idempotent_create import create_all
 from infra.database.queries import rows_by_id
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, NewId, UnitCode
+from infra.validation.schema import provided_fields
 from services.campaign.areas import use_cases
-from services.campaign.areas.entrances import add_doors
+from services.campaign.areas.entrances import (
+    add_doors,
+    door_count_of_entrances,
+    entrances_as_json,
+    entrances_of,
+)
 from services.campaign.areas.events import MODES
+from services.campaign.areas.known_addresses import AREAS_BETWEEN_PAUSES, KnownAddresses
 from services.campaign.areas.models import Area
+from services.campaign.areas.names import AreaNames
 from services.campaign.areas.schemas import (
     MAX_AREAS,
     AreaChange,
     AreaRequest,
     DistrictCode,
+    Entrance,
     Entrances,
     GeoPolygon,
 )
@@ -62,7 +72,8 @@ class ExistingAreaChange(AreaChange):
 class AreaImportRequest:
     """Areas to create in a unit: at most 5,000, with 100,000 doors in all.
 
-    `existing` gives some of the addresses to an area that the unit already has.
+    `existing` gives some of the addresses to an area that the unit already has. An address that
+    is in another area of the unit is left out, and so is an area that then has no addresses.
     """
 
     unit: UnitCode
@@ -79,6 +90,18 @@ class AreaImportRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AreaImportResponse:
+    """What an import has stored."""
+
+    area_ids: list[UUID]
+    """The areas that it has created."""
+    filled_entrances: list[Entrance]
+    """The entrances that the `existing` area got."""
+    left_out: int
+    """The number of addresses that were in an area already."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class AreaImportVoidRequest:
     """The areas that an import created, and the change that puts its `existing` area back."""
 
@@ -87,13 +110,76 @@ class AreaImportVoidRequest:
     existing: ExistingAreaChange | None = None
 
 
-def import_areas(session: Session, tree: Tree, request: AreaImportRequest) -> None:
+def import_areas(session: Session, tree: Tree, request: AreaImportRequest) -> AreaImportResponse:
     """Create the areas in the request's order, which is the order in which they are handed out."""
     areas = _build_areas(request)
-    locked = _lock(session, request.unit, [], request.existing)
-    _change_existing(session, tree, locked, request.existing)
+    existing = request.existing
+    locked = _lock(session, request.unit, [], existing)
+    # The existing area's own addresses are about to be replaced, so they are not known.
+    filling = provided_fields(existing).get("entrances", []) if existing else []
+    known = KnownAddresses(
+        session, request.unit, existing.area_id if existing and filling else None
+    )
+    filled_entrances = _fill_existing(session, tree, locked, existing, known)
+    created = _create_areas(session, tree, request, _without_known(session, areas, known))
+
+    sent_count = len(filling) + sum(len(area.entrances) for area in request.areas)
+    stored_count = len(filled_entrances) + sum(len(area.entrances) for area in created)
+    return AreaImportResponse(
+        area_ids=[area.id for area in created],
+        filled_entrances=filled_entrances,
+        # A repeated request finds its areas as they are now, which may be with more addresses.
+        left_out=max(0, sent_count - stored_count),
+    )
+
+
+def _fill_existing(
+    session: Session,
+    tree: Tree,
+    locked: Mapping[UUID, Area],
+    change: ExistingAreaChange | None,
+    known: KnownAddresses,
+) -> list[Entrance]:
+    """Change the existing area, and return the entrances that it got.
+
+    If all its addresses are known, it stays as it is.
+    """
+    if change is None or not provided_fields(change).get("entrances"):
+        _change_existing(session, tree, locked, change)
+        return []
+    entrances = known.take_new(change.entrances)
+    if entrances:
+        _change_existing(session, tree, locked, replace(change, entrances=entrances))
+    else:
+        _change_existing(session, tree, locked, ExistingAreaChange(area_id=change.area_id))
+    return entrances
+
+
+def _without_known(session: Session, areas: list[Area], known: KnownAddresses) -> list[Area]:
+    """Remove known addresses from the unsaved areas, and return those that still have doors."""
+    stored_ids = rows_by_id(session, Area, {area.id for area in areas}).keys()
+    remaining = []
+    for chunk in in_chunks(areas, AREAS_BETWEEN_PAUSES):
+        for area in chunk:
+            # An area that is stored already is either a replay or refused for its id.
+            if area.entrances and area.id not in stored_ids:
+                entrances = known.take_new(entrances_of(area))
+                if not entrances:
+                    continue
+                area.entrances = entrances_as_json(entrances)
+                area.door_count = door_count_of_entrances(entrances, None)
+            remaining.append(area)
+    return remaining
+
+
+def _create_areas(
+    session: Session, tree: Tree, request: AreaImportRequest, areas: list[Area]
+) -> list[Area]:
+    names = AreaNames(session, request.unit)
 
     def insert(new_areas: list[Area]) -> dict[UUID, Area]:
+        for area in new_areas:
+            area.name = names.take(area.name)
         inserted_ids = insert_ignore(session, Area, new_areas)
         inserted = [area for area in new_areas if area.id in inserted_ids]
         if inserted:
@@ -107,8 +193,8 @@ def import_areas(session: Session, tree: Tree, request: AreaImportRequest) -> No
         stored=lambda ids: rows_by_id(session, Area, ids),
         is_replay=lambda stored, area: stored.digest == area.digest,
     )
-    for result in results:
-        result.result()  # Raises if the id is taken, which rolls back the other areas.
+    # `result` raises if the id is taken, which rolls back the other areas.
+    return [result.result().value for result in results]
 
 
 def _build_areas(request: AreaImportRequest) -> list[Area]:

@@ -9,6 +9,7 @@ from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
 from services.campaign.member_merges import lock_merges
 
+MAX_NAME_LENGTH = 200
 MAX_ROUNDS = 100
 NEVER_VISITED_ROUND = 0
 """The `round` of a door that has no visits. An area's first round is 1."""
@@ -43,7 +44,7 @@ class Area(Replayable):
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
-    name: Mapped[str] = mapped_column(String(200))
+    name: Mapped[str] = mapped_column(String(MAX_NAME_LENGTH))
     polygon: Mapped[dict[str, Any]] = mapped_column(JSON)
     west: Mapped[float] = mapped_column(Double)
     south: Mapped[float] = mapped_column(Double)

@@ -164,7 +164,8 @@ class AreaRequest:
     """A door-knocking area to create. At least `door_count`, `entrances` or `polygon` is needed.
 
     `mode` sets whether volunteers report each door (`visits`) or only totals (`tally`). `district`
-    is the code of the area's election district.
+    is the code of the area's election district. If another area of the unit has the `name`, this
+    one gets a number, as in `Centrum (2)`.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -194,6 +195,7 @@ class AreaChange:
     visits, the entrances must keep their positions in the list.
 
     New `entrances` are refused if the stored ones are neither these nor `earlier_entrances`.
+    A new `name` gets a number if another area of the unit has it.
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET

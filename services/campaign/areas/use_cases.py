@@ -32,6 +32,7 @@ from services.campaign.areas.entrances import (
     labels_and_doors,
 )
 from services.campaign.areas.models import Area, AreaAssignment, Door
+from services.campaign.areas.names import AreaNames
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.progress import advance_round
 from services.campaign.areas.queries import assigned_conflict, current_assignment
@@ -53,9 +54,10 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> Created[A
     area = build_area(request)
 
     def check() -> None:
+        lock_unit(session, area.unit)
         check_owners(session, tree, area.unit, area.campaign_id)
+        area.name = AreaNames(session, area.unit).take(area.name)
         if request.polygon is not None:
-            lock_unit(session, area.unit)
             _check_overlap(session, area, read_polygon(request.polygon.coordinates))
 
     created = create_one(
@@ -166,7 +168,9 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
         )
     if "campaign_id" in sent:
         _check_new_campaign(session, tree, area, request.campaign_id)
-    new_values = {name: sent[name] for name in ("name", "campaign_id", "mode") if name in sent}
+    new_values = {name: sent[name] for name in ("campaign_id", "mode") if name in sent}
+    if "name" in sent and request.name != area.name:
+        new_values["name"] = AreaNames(session, area.unit, area.id).take(request.name)
     if "polygon" in sent:
         new_values |= _read_new_polygon(session, area, request.polygon)
     if "entrances" in sent:

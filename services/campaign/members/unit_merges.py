@@ -17,6 +17,8 @@ from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.annual_plans.templates.models import Template
 from services.campaign.areas.election_districts import ElectionDistrict
 from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.names import AreaNames
+from services.campaign.areas.use_cases import lock_unit
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.workplaces.use_cases import Workplace
 from services.campaign.hosting.offers import HostOffer
@@ -53,8 +55,13 @@ def _hand_over_activities(session: Session, merge: UnitMergeData) -> None:
 
 def _hand_over_areas(session: Session, merge: UnitMergeData) -> None:
     """Move the areas, their current assignments and the election districts."""
-    areas = select(Area).filter_by(unit=merge.code).order_by(Area.id).with_for_update()
-    _move(session, session.scalars(areas).all(), merge.into)
+    lock_unit(session, merge.into)
+    query = select(Area).filter_by(unit=merge.code).order_by(Area.id).with_for_update()
+    areas = session.scalars(query).all()
+    names = AreaNames(session, merge.into)
+    for area in areas:
+        area.name = names.take(area.name)
+    _move(session, areas, merge.into)
     current = select(AreaAssignment).filter_by(unit=merge.code, ended_at=None)
     _move(session, session.scalars(current).all(), merge.into)
     taken = session.scalars(select(ElectionDistrict.code).filter_by(unit=merge.into)).all()

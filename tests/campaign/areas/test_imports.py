@@ -1,6 +1,8 @@
 """Tests for the routes that change many areas at once: an import, its undo, and their campaigns."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from itertools import count
 from typing import Any
 from uuid import uuid4
 
@@ -13,10 +15,16 @@ from tests.campaign.factories.areas import Row, square
 UNIT = "1280"
 HOUSE = {"label": "Storgatan 4", "floors": 2, "doors": 3}
 TOWER = {"label": "Storgatan 6", "floors": 20, "doors": 50}
+STREET_NUMBERS = count(1)
+
+
+def house(label: str | None = None) -> Row:
+    """Return a house of six doors, by default at an address that no area has."""
+    return {**HOUSE, "label": label or f"Nygatan {next(STREET_NUMBERS)}"}
 
 
 def area(name: str = "Centrum", **changes: Any) -> Row:
-    return {"id": str(uuid4()), "name": name, "mode": "visits", "entrances": [HOUSE], **changes}
+    return {"id": str(uuid4()), "name": name, "mode": "visits", "entrances": [house()], **changes}
 
 
 def stored(campaign: Client) -> dict[str, Row]:
@@ -31,8 +39,9 @@ def new_empty_area(campaign: Client, unit: str = UNIT) -> str:
     return campaign.create("/areas", {"unit": unit, "name": "Tomt", "door_count": 40})
 
 
-def filling(area_id: str, entrance: Row = HOUSE) -> Row:
-    return {"area_id": area_id, "name": "Fyllt", "entrances": [entrance], "earlier_entrances": []}
+def filling(area_id: str, *entrances: Row) -> Row:
+    listed = entrances or [house()]
+    return {"area_id": area_id, "name": "Fyllt", "entrances": listed, "earlier_entrances": []}
 
 
 def new_campaign(campaign: Client) -> str:
@@ -46,12 +55,84 @@ def test_import_stores_areas_with_their_doors_in_order_and_once(campaign: Client
 
     answers = [import_areas(campaign, *areas, district="12800101") for _ in range(2)]
 
-    assert answers == [(200, {})] * 2
+    answer = {"area_ids": [row["id"] for row in areas], "filled_entrances": [], "left_out": 0}
+    assert answers == [(200, answer)] * 2
     new = [row for key, row in stored(campaign).items() if key not in before]
     assert [row["name"] for row in new] == [row["name"] for row in areas]
     assert {(row["door_count"], row["district"]) for row in new} == {(6, "12800101")}
     doors = campaign.read(f"/areas/{areas[-1]['id']}/next")["doors"]
     assert [door["door"] for door in doors[2:4]] == ["1.1.3", "1.2.1"]
+
+
+@pytest.mark.parametrize("district", [None, "12800102"])
+def test_import_leaves_out_the_addresses_of_the_unit(
+    campaign: Client, district: str | None
+) -> None:
+    street = f"Östra gatan {next(STREET_NUMBERS)}"
+    import_areas(campaign, area(entrances=[house(f"{street} B"), house(f"{street} 1")]))
+    new = house(f"{street}1")
+    partly_known = area(entrances=[house(f"{street.upper()}b"), new])
+    all_known = area(entrances=[house(f"{street}  1"), new])
+
+    answers = [import_areas(campaign, partly_known, all_known, district=district) for _ in range(2)]
+
+    answer = {"area_ids": [partly_known["id"]], "filled_entrances": [], "left_out": 3}
+    assert answers == [(200, answer)] * 2
+    areas = stored(campaign)
+    assert all_known["id"] not in areas
+    assert areas[partly_known["id"]]["entrances"] == [new]
+    assert areas[partly_known["id"]]["door_count"] == 6
+    assert len(campaign.read(f"/areas/{partly_known['id']}/next")["doors"]) == 6
+
+
+def test_another_unit_may_have_the_same_address(campaign: Client) -> None:
+    entrances = [house()]
+    campaign.create("/areas", {"unit": "0180", "name": "Söder", "entrances": entrances})
+
+    assert import_areas(campaign, area(entrances=entrances))[1]["left_out"] == 0
+
+
+def test_existing_area_gets_only_new_addresses(campaign: Client) -> None:
+    known = house()
+    new = house()
+    import_areas(campaign, area(entrances=[known]))
+    area_id = new_empty_area(campaign)
+    before = stored(campaign)
+
+    assert import_areas(campaign, existing=filling(area_id, known))[1]["left_out"] == 1
+    assert stored(campaign) == before
+    for _ in range(2):
+        _, answer = import_areas(campaign, existing=filling(area_id, known, new))
+        assert answer["left_out"] == 1
+        assert [entrance["label"] for entrance in answer["filled_entrances"]] == [new["label"]]
+    assert stored(campaign)[area_id]["entrances"] == [new]
+
+
+def test_simultaneous_imports_store_an_address_and_a_name_once(campaign: Client) -> None:
+    shared = house()
+    areas = [area("Samtidigt", entrances=[shared, house()]) for _ in range(4)]
+
+    with ThreadPoolExecutor(len(areas)) as pool:
+        answers = list(pool.map(lambda row: import_areas(campaign, row)[1], areas))
+
+    assert sorted(answer["left_out"] for answer in answers) == [0, 1, 1, 1]
+    assert len({stored(campaign)[row["id"]]["name"] for row in areas}) == len(areas)
+
+
+@pytest.mark.parametrize(("name", "stem"), [("Väster", "Väster"), ("Å" * 200, "Å" * 196)])
+def test_taken_name_gets_a_number_by_every_route(campaign: Client, name: str, stem: str) -> None:
+    body = {"unit": UNIT, "name": name, "door_count": 40}
+    campaign.create("/areas", {**body, "name": name.lower()})
+    created = campaign.create("/areas", body)
+    imported = [area(name), area(name)]
+    import_areas(campaign, *imported)
+    renamed = new_empty_area(campaign)
+    for _ in range(2):
+        campaign.send("PATCH", f"/areas/{renamed}", {"name": name})
+
+    area_ids = [created, *(row["id"] for row in imported), renamed]
+    names = [stored(campaign)[area_id]["name"] for area_id in area_ids]
+    assert names == [f"{stem} ({number})" for number in range(2, 6)]
 
 
 def test_outlines_may_overlap(campaign: Client) -> None:
@@ -99,7 +180,7 @@ def test_import_of_too_many_doors_states_the_limit(campaign: Client) -> None:
 
 def test_import_does_not_replace_addresses_that_somebody_else_added(campaign: Client) -> None:
     area_id = new_empty_area(campaign)
-    answers = [import_areas(campaign, existing=filling(area_id))[0] for _ in range(2)]
+    answers = [import_areas(campaign, existing=filling(area_id, HOUSE))[0] for _ in range(2)]
 
     _, problem = import_areas(campaign, existing=filling(area_id, TOWER))
 
@@ -111,9 +192,10 @@ def test_import_does_not_replace_addresses_that_somebody_else_added(campaign: Cl
 def test_undo_restores_what_was_there_and_can_be_repeated(campaign: Client) -> None:
     area_id = new_empty_area(campaign)
     before = stored(campaign)
+    name = before[area_id]["name"]
     new = area()
     import_areas(campaign, new, existing=filling(area_id))
-    emptying = {"area_id": area_id, "name": "Tomt", "door_count": 40, "entrances": []}
+    emptying = {"area_id": area_id, "name": name, "door_count": 40, "entrances": []}
     undo = {"unit": UNIT, "area_ids": [new["id"]], "existing": emptying}
 
     assert [campaign.post("/areas/import/void", undo)[0] for _ in range(2)] == [200, 200]

@@ -76,6 +76,19 @@ def test_successor_gets_areas_with_the_campaigns_that_include_it(
     assert {area.campaign_id, active.campaign_id} == {campaign.id if is_kept else None}
 
 
+def test_moved_area_gets_a_number_if_the_successor_has_its_name(session: Session) -> None:
+    own = session.get_one(Area, make_area_with_doors(session))
+    moved = session.get_one(Area, make_area_with_doors(session))
+    own.unit = "1281"
+    own.name = "Centrum"
+    moved.name = "Centrum"
+
+    hand_over(session, MERGE)
+
+    assert own.name == "Centrum"
+    assert moved.name == "Centrum (2)"
+
+
 def test_reported_doors_stay_and_queued_visits_go_to_the_successor(database: Database) -> None:
     held = uuid4()
     by_door = make_assigned_area(database, id=held, ended_at=None, end_reason=None)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from itertools import count
 from random import choices
 from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
@@ -378,6 +379,10 @@ def _proposal_draft(seeded: SeededData) -> Body:
     return {**_selection(seeded), **draft, "text": "Högst 24."}
 
 
+STREET_NUMBERS = count(1)
+"""An import leaves out an address that the unit has, so every area gets another."""
+
+
 def _area(seeded: SeededData) -> Body:
     ring = [[13.0, 55.59], [13.01, 55.59], [13.01, 55.6], [13.0, 55.59]]
     return {
@@ -386,7 +391,7 @@ def _area(seeded: SeededData) -> Body:
         "name": "Rosengård",
         "polygon": {"type": "Polygon", "coordinates": [ring]},
         "door_count": 200,
-        "entrances": [{"label": "12 A", "floors": 3, "doors": 4}],
+        "entrances": [{"label": f"{next(STREET_NUMBERS)} A", "floors": 3, "doors": 4}],
         "exclusive": False,
         "campaign_id": seeded.campaign.campaign_id,
         "mode": "tally",

@@ -127,7 +127,31 @@ def test_addresses_from_a_file_with_chosen_columns(trial, page):
         page.get_by_text("Kolumner:").click()
         field(page, "Plan").select_option("floors")
 
-    trial("/doors", fill, "Skapa områden", lambda: field(page, "Namn").fill("Norr"))
+    trial(
+        "/doors",
+        fill,
+        "Skapa områden",
+        lambda: field(page, "Namn").fill("Norr"),
+        no_again="The unit has the addresses.",
+    )
+
+
+@pytest.mark.action(SCREENS + "import/addresses:openAddressForm:save")
+def test_addresses_that_overlap_an_earlier_list(trial, page, embedded):
+    add_area(embedded)
+
+    def fill():
+        choose_more(page, "Läs in adresser")
+        field(page, "Namn").fill("Byn")
+        field(page, "Adresser, en per rad").fill(f"{HOUSE['label']}\nKyrkvägen 2")
+
+    trial(
+        "/doors",
+        fill,
+        "Skapa områden",
+        lambda: field(page, "Namn").fill("Norr"),
+        no_again="The unit has the addresses.",
+    )
 
 
 @pytest.mark.action(SCREENS + "districts/district:openDistrict:button")

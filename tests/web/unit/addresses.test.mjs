@@ -177,15 +177,34 @@ test("an unread column is named if it tells duplicates apart", async () => {
   assert.deepEqual((await readList(rows.join("\n"))).differing, ["Flygel"]);
 });
 
-test("a new area does not repeat a number after an earlier area was deleted", async (context) => {
-  const items = [2, 3].map((id) => ({ id, name: `Centrum ${id}`, entrances: [{ label: `Ågatan ${id}` }] }));
-  const names = [];
+/** Imports a list named "Centrum" into a unit with some areas, and returns each area that is sent. */
+async function importInto(context, unitAreas, list) {
+  const sent = [];
   context.mock.method(globalThis, "fetch", async (url, { body }) => {
-    if (String(url).endsWith("/areas/import")) names.push(...JSON.parse(body).areas.map(({ name }) => name));
-    // This one body serves as both the access token and the list of areas.
-    return Response.json({ token: "t", items, next: null });
+    if (String(url).endsWith("/areas/import")) sent.push(...JSON.parse(body).areas);
+    // This one body serves as both the access token and the import's answer.
+    return Response.json({ token: "t", area_ids: ["new"], filled_entrances: [], left_out: 0 });
   });
-  const choices = { name: "Centrum", size: { doors: 60, addresses: 40 }, isByDoor: false, idFor: String };
-  await importAddresses(readAddresses("Ågatan 1"), { unit: "1280", district: "12800101" }, choices);
-  assert.deepEqual(names, ["Centrum 4"]);
+  const choices = { name: "Centrum", size: { doors: 2, addresses: 40 }, isByDoor: false, idFor: String };
+  await importAddresses(readAddresses(list), { unit: "1280", district: null, unitAreas }, choices);
+  return sent;
+}
+
+const areaAt = (name, label) => ({ id: name, name, entrances: [{ label }] });
+
+for (const [names, expected] of [
+  [["Centrum 2", "Centrum 3"], "Centrum 4"],
+  [["centrum"], "Centrum 2"],
+  [["Norr 1", "Norr 2"], "Centrum"],
+])
+  test(`the area after ${names} is ${expected}`, async (context) => {
+    const unitAreas = names.map((name) => areaAt(name, "Ågatan 2"));
+    const [area] = await importInto(context, unitAreas, "Ågatan 1");
+    assert.equal(area.name, expected);
+  });
+
+test("known addresses take no room in the new areas", async (context) => {
+  const sent = await importInto(context, [areaAt("Norr", "ågatan 2")], "Ågatan 1\nÅgatan 2\nÅgatan 3");
+  const labels = sent.map(({ entrances }) => entrances.map(({ label }) => label));
+  assert.deepEqual(labels, [["Ågatan 1", "Ågatan 3"], ["Ågatan 2"]]);
 });

@@ -249,22 +249,22 @@ class AreaForm {
   async create(values) {
     this.checkBorder(values);
     const body = { ...readArea(values), id: values.id, unit: this.unit };
-    await post("/campaign/areas", { body }).catch((error) => this.rethrowAsFieldError(error));
+    const { name } = await post("/campaign/areas", { body }).catch((error) => this.rethrowAsFieldError(error));
     const undo = () => remove("/campaign/areas/{area_id}", { path: { area_id: body.id } });
-    return { successMessage: t("doors.saved", { name: body.name }), undo };
+    return { successMessage: t("doors.saved", { name }), undo };
   }
 
   /** @type {(values: Values, first?: MutationResult) => Promise<MutationResult>} */
   async change(values, first) {
     this.checkBorder(values);
     const path = { area_id: this.area?.id ?? values.id };
-    const { name, entrances } = readArea(values);
+    const { entrances } = readArea(values);
     const { changes, earlier } = values.diff(readArea);
     // New entrances make the server recount `door_count`, so the undo must send the old count with the old entrances.
     const stored = first?.stored ?? { door_count: this.area?.door_count };
     const undoBody = earlier.entrances ? { ...earlier, ...stored, earlier_entrances: entrances } : earlier;
     const body = { ...changes, earlier_entrances: first ? undefined : earlier.entrances };
-    await patch("/campaign/areas/{area_id}", { path, body }).catch((error) => this.rethrowAsFieldError(error));
+    const { name } = await patch("/campaign/areas/{area_id}", { path, body }).catch((error) => this.rethrowAsFieldError(error));
     const undo = () => patch("/campaign/areas/{area_id}", { path, body: undoBody });
     return { successMessage: t("doors.saved", { name }), undo, stored };
   }
@@ -285,6 +285,7 @@ class AreaForm {
    * Turns two of the server's refusals into errors at a field, and rethrows any other error as it is.
    *
    * @param {unknown} error
+   * @returns {Promise<never>}
    */
   async rethrowAsFieldError(error) {
     if (!(error instanceof ApiError) || error.code === "stale_revision") throw error;

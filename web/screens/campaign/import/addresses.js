@@ -31,12 +31,13 @@ import { limits } from "../../../api/limits/campaign.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
+import { rerender } from "../../../ui/render.js";
 import { countDoors, MAX_AREA_DOORS } from "../floors.js";
 import { t } from "../texts/index.js";
 import { ADDRESS_LAYOUT, mapSearchUrl, openAddresses } from "./address_file.js";
 import { readAddresses } from "./address_list.js";
 import { listAddresses } from "./address_rows.js";
-import { importAddresses } from "./area_import.js";
+import { fetchUnitAreas, importAddresses, separateKnown } from "./area_import.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 import { MappedFile } from "./mapped_file.js";
 
@@ -172,6 +173,12 @@ class AddressForm {
    * @type {Omit<FileContent, "list">}
    */
   leftOutOfFile = { streetless: 0, duplicates: 0, differing: [] };
+  /**
+   * The areas that the unit has already, once they have loaded.
+   *
+   * @type {Area[]}
+   */
+  unitAreas = [];
 
   /**
    * @param {string} unit
@@ -184,6 +191,10 @@ class AddressForm {
     /** The outlines on the map within which the addresses should lie. Empty if there are none. */
     this.borders = district?.borders ?? (area?.polygon ? [area.polygon] : []);
     this.destination = { unit, district: district?.code ?? area?.district ?? null, areaId: area?.id };
+    this.loadingAreas = fetchUnitAreas(unit).then((areas) => {
+      this.unitAreas = areas;
+      rerender();
+    });
     /** @type {Reader<FileContent>} */
     const fileReader = {
       name: "addresses",
@@ -209,7 +220,9 @@ class AddressForm {
 
   /** @param {Values} values */
   async save(values) {
-    const result = await importAddresses(parseList(values), this.destination, {
+    await this.loadingAreas;
+    const destination = { ...this.destination, unitAreas: this.unitAreas };
+    const result = await importAddresses(parseList(values), destination, {
       name: values.text("name"),
       size: readSize(values),
       isByDoor: values.isChecked("mode"),
@@ -321,11 +334,23 @@ class AddressForm {
   }
 
   /**
+   * Counts what the list adds to the unit's areas.
+   *
+   * @param {ListedAddress[]} listed
+   * @param {Values} values
+   */
+  formatPreview(listed, values) {
+    if (!listed.length) return "";
+    const { added, known } = separateKnown(listed, this.unitAreas);
+    const aboutKnown = known.length ? ` ${t("addresses.preview_known", { count: known.length })}` : "";
+    return this.formatCounts(added, values) + aboutKnown;
+  }
+
+  /**
    * @param {ListedAddress[]} addresses
    * @param {Values} values
    */
-  formatPreview(addresses, values) {
-    if (!addresses.length) return "";
+  formatCounts(addresses, values) {
     const areas = planAreas(addresses, readSize(values), values.isChecked("mode"));
     const counts = { entrances: addresses.length, areas: areas.length };
     if (addresses.some(hasUnknownDoors)) return t("addresses.preview_unknown", counts);

@@ -20,6 +20,7 @@ import { hasUnknownDoors, planAreas } from "./area_plan.js";
  * Where the areas go.
  * @typedef {object} Destination
  * @property {string} unit
+ * @property {Area[]} unitAreas The areas that the unit had when the form was opened.
  * @property {string | null} district The code of the election district in which the areas lie, if any.
  * @property {string | undefined} areaId An existing area. If it has no addresses, it becomes the first of the areas.
  */
@@ -33,38 +34,58 @@ import { hasUnknownDoors, planAreas } from "./area_plan.js";
  */
 
 /**
- * Divides the addresses into areas, and stores them. It skips the addresses that the election district's areas already
- * have, so that no door is knocked twice.
+ * Returns the unit's own areas, or none if they cannot be read. They only help to plan even areas and their numbers,
+ * since the server decides which addresses are left out and which names are free.
+ * @param {string} unit
+ * @returns {Promise<Area[]>}
+ */
+export async function fetchUnitAreas(unit) {
+  const areas = await getAll("/campaign/areas", { query: { unit } }).catch(() => []);
+  return areas.filter((area) => area.unit === unit);
+}
+
+/**
+ * Separates the addresses that one of the areas has from the new ones.
+ * @param {ListedAddress[]} listed
+ * @param {Area[]} areas
+ */
+export function separateKnown(listed, areas) {
+  const labels = new Set(areas.flatMap(({ entrances }) => entrances.map(({ label }) => normaliseAddress(label))));
+  const isKnown = (/** @type {ListedAddress} */ { entrance }) => labels.has(normaliseAddress(entrance.label));
+  return { known: listed.filter(isKnown), added: listed.filter((address) => !isKnown(address)) };
+}
+
+/**
+ * Divides the addresses into areas, and stores them. The server leaves out the addresses that the unit has. Those that
+ * the page knows of are sent in groups of their own, last, so that leaving them out makes no other area smaller.
  * @param {ListedAddress[]} listed
  * @param {Destination} destination
  * @param {Choices} choices
  * @returns {Promise<MutationResult>}
  */
-export async function importAddresses(listed, destination, choices) {
-  const { unit, district } = destination;
-  const { area, withAddresses } = await fetchExisting(destination);
-  const takenLabels = new Set(
-    withAddresses.flatMap(({ entrances }) => entrances.map(({ label }) => normaliseAddress(label))),
-  );
-  const newAddresses = listed.filter(({ entrance }) => !takenLabels.has(normaliseAddress(entrance.label)));
-  if (!newAddresses.length) throw new ValidationError({ list: t("addresses.all_known") });
-
-  const groups = planAreas(newAddresses, choices.size, choices.isByDoor);
-  const planned = describeAreas(groups, choices, lastNumberOf(withAddresses, choices.name));
+export async function importAddresses(listed, { unit, unitAreas, district, areaId }, choices) {
+  const area = areaId ? await get("/campaign/areas/{area_id}", { path: { area_id: areaId } }) : undefined;
   const emptyArea = area?.entrances.length ? undefined : area;
+  const { added, known } = separateKnown(listed, unitAreas);
+  const addedGroups = planAreas(added, choices.size, choices.isByDoor);
+  const groups = [...addedGroups, ...planAreas(known, choices.size, choices.isByDoor)];
+  const others = unitAreas.filter(({ id }) => id !== emptyArea?.id);
+  const planned = describeAreas(groups, choices.isByDoor, nameAreas(choices.name, addedGroups.length, others));
   const areas = planned
     .slice(emptyArea ? 1 : 0)
     .map((body, index) => ({ ...body, id: choices.idFor(`area ${index}`) }));
   const existing = emptyArea && { ...planned[0], area_id: emptyArea.id, earlier_entrances: [] };
   const body = { unit, district, campaign_id: area?.campaign_id, areas, existing };
-  await post("/campaign/areas/import", { body }).catch((error) => {
+  const stored = await post("/campaign/areas/import", { body }).catch((error) => {
     throw toListFieldError(error, groups, Boolean(emptyArea));
   });
 
-  const sentences = [t("addresses.created", { count: groups.length })];
-  const skippedCount = listed.length - newAddresses.length;
-  if (skippedCount) sentences.push(t("addresses.known", { count: skippedCount }));
-  const emptying = emptyArea && describeEmptying(emptyArea, planned[0].entrances);
+  const filledArea = stored.filled_entrances.length ? emptyArea : undefined;
+  const count = stored.area_ids.length + (filledArea ? 1 : 0);
+  if (!count) throw new ValidationError({ list: t("addresses.all_known") });
+  const sentences = [t("addresses.created", { count })];
+  if (stored.left_out) sentences.push(t("addresses.known", { count: stored.left_out }));
+  const emptying = filledArea && describeEmptying(filledArea, stored.filled_entrances);
   return { successMessage: sentences.join(" "), undo: () => voidImport(unit, areas, emptying) };
 }
 
@@ -87,45 +108,40 @@ const describeEmptying = ({ id, name, door_count, mode }, added) => ({
   earlier_entrances: added,
 });
 
-/** @param {Destination} destination */
-async function fetchExisting({ unit, district, areaId }) {
-  const [area, inDistrict] = await Promise.all([
-    areaId ? get("/campaign/areas/{area_id}", { path: { area_id: areaId } }) : undefined,
-    district ? getAll("/campaign/areas", { query: { unit, district } }) : undefined,
-  ]);
-  const neighbours = inDistrict ?? (area ? [area] : []);
-  return { area, withAddresses: neighbours.filter(({ entrances }) => entrances.length) };
-}
-
 /**
- * Returns the number after which new areas are numbered. That is how many areas there are, unless a deletion has left a
- * higher number in use: "Centrum 2" and "Centrum 3" give 3.
- * @param {Area[]} areas
+ * Returns the function that names the new areas by their index. They are numbered after the highest number in use, so
+ * "Centrum 2" and "Centrum 3" are followed by "Centrum 4". A single area gets no number if its name is free.
  * @param {string} name The new areas' name, without a number.
+ * @param {number} count
+ * @param {Area[]} others The unit's other areas.
+ * @returns {(index: number) => string}
  */
-function lastNumberOf(areas, name) {
-  const numbers = areas.map((area) => {
-    const [, areaName, number] = /^(.*) (\d+)$/.exec(area.name) ?? [];
-    return areaName === name ? Number(number) : 0;
+function nameAreas(name, count, others) {
+  const hasName = (/** @type {string} */ otherName) => otherName.toLowerCase() === name.toLowerCase();
+  const numbers = others.flatMap((area) => {
+    // An area without a number is the first of its name, unless it is only the outline around the others.
+    if (hasName(area.name)) return [area.entrances.length ? 1 : 0];
+    const [, otherName = "", number] = /^(.*) (\d{1,6})$/.exec(area.name) ?? [];
+    return hasName(otherName) ? [Number(number)] : [];
   });
-  return Math.max(areas.length, ...numbers);
+  if (count <= 1 && !numbers.length) return () => name;
+  const lastNumber = Math.max(0, ...numbers);
+  return (index) => `${name} ${lastNumber + index + 1}`;
 }
 
 /**
- * Returns an area for each group of addresses. If `lastNumber` is 2, they are "Centrum 3" and so on.
+ * Returns an area for each group of addresses.
  * @param {ListedAddress[][]} groups
- * @param {Choices} choices
- * @param {number} lastNumber
+ * @param {boolean} isByDoor
+ * @param {(index: number) => string} nameOf
  * @returns {Pick<Area, "name" | "mode" | "entrances">[]}
  */
-function describeAreas(groups, { name, isByDoor }, lastNumber) {
-  const isNumbered = lastNumber + groups.length > 1;
-  return groups.map((group, index) => ({
-    name: isNumbered ? `${name} ${lastNumber + index + 1}` : name,
+const describeAreas = (groups, isByDoor, nameOf) =>
+  groups.map((group, index) => ({
+    name: nameOf(index),
     mode: isByDoor && !group.some(hasUnknownDoors) ? "visits" : "tally",
     entrances: group.map(({ entrance }) => entrance),
   }));
-}
 
 /**
  * Turns a refusal of the areas into an error at one of the form's fields. Returns any other error unchanged.

@@ -48,6 +48,7 @@ export default {
   "addresses.none_inside":
     "None of the file's addresses ({count}) lies within the border. Get a file for the right place, with longitude and latitude, or type the addresses.",
   "addresses.preview": "Entrances: {entrances}. Doors: {doors}. Areas: {areas}.",
+  "addresses.preview_known": "Left out, since they are in an area already: {count}.",
   "addresses.preview_unknown": "Addresses: {entrances}. Doors: unknown. Areas: {areas}.",
   "addresses.search": "Search OpenStreetMap for the addresses.",
   "addresses.size": "Maximum doors per area",

@@ -46,6 +46,7 @@ export default {
   "addresses.none_inside":
     "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, med longitud och latitud, eller skriv adresserna.",
   "addresses.preview": "Portar: {entrances}. Dörrar: {doors}. Områden: {areas}.",
+  "addresses.preview_known": "Tas inte med, eftersom de redan finns i ett område: {count}.",
   "addresses.preview_unknown": "Adresser: {entrances}. Dörrar: okänt antal. Områden: {areas}.",
   "addresses.search": "Sök adresserna i OpenStreetMap.",
   "addresses.size": "Högsta antal dörrar per område",

@@ -1,5 +1,5 @@
 /**
- * What an activity's public page asks the server before it sends a guest's form. The page may have been open for hours,
+ * What an activity's public page asks the server, and a signed-in member's own sign-up. The page may have been open for hours,
  * and it is the same for everybody, so it knows neither the activity's present state nor who the visitor is.
  *
  * The server renders these `data-` attributes on the form:
@@ -9,7 +9,20 @@
  *     all-day, online        the words for an activity without hours, and for one without a place
  */
 
-import { callApi, ERROR_CODE, findAll, hasErrorCode, isChecked, pageData, showTemplate, updateValues } from "./view.js";
+import {
+  actions,
+  callApi,
+  fieldOf,
+  findAll,
+  findForm,
+  forms,
+  hasErrorCode,
+  isChecked,
+  pageData,
+  Refusal,
+  showTemplate,
+  updateValues,
+} from "./view.js";
 
 /**
  * Reads the activity again, and tells the visitor if it is cancelled, over or moved.
@@ -55,46 +68,54 @@ function showMove(form, { title, starts_at, all_day, place, mode }) {
   findAll("#moved")[0]?.focus();
 }
 
-/** @param {string | null} text */
-const wordsOf = (text) => (text ?? "").normalize("NFKC").toLowerCase().trim().split(/\s+/);
-
 /**
- * Whether a form names this member, and not a friend or a relative who shares their e-mail address.
+ * Returns null if nobody is signed in.
  *
- * @param {{name: string, email: string | null, phone: string | null}} typed
- * @param {Membership["MeResponse"]} member
+ * @returns {Promise<Access["PersonToken"] | null>}
  */
-function namesMember({ name, email, phone }, member) {
-  const [typedWords, ownWords] = [wordsOf(name), wordsOf(member.name)];
-  if (typedWords[0] !== ownWords[0]) return false;
-  // The stored number has a country code in place of the leading zero.
-  const digits = (phone ?? "").replace(/\D/g, "").replace(/^0+/, "");
-  const hasOwnPhone = Boolean(digits && member.phone?.endsWith(digits));
-  const hasOwnEmail = Boolean(email) && email?.toLowerCase() === member.email?.toLowerCase();
-  return hasOwnEmail || hasOwnPhone || typedWords.every((word) => ownWords.includes(word));
+const fetchGrant = () =>
+  callApi("/access/me/token", { is_active: false }).catch((error) => {
+    if (hasErrorCode(error, "unauthorized")) return null;
+    throw error;
+  });
+
+/** @param {Access["PersonToken"]} grant */
+const headersFor = ({ token }) => ({ Authorization: `Bearer ${token}` });
+
+/** The id of the member whom the form "own" names. */
+let shownMemberId = "";
+
+/** Shows a signed-in member the form "own", which has no fields for contact details, in place of the guest's form. */
+export async function offerOwnSignup() {
+  try {
+    const grant = await fetchGrant();
+    if (!grant) return;
+    /** @type {Membership["MeResponse"]} */
+    const { name } = await callApi("/membership/me", undefined, headersFor(grant));
+    shownMemberId = grant.member_id;
+    updateValues({ memberName: name });
+    for (const link of findAll("a[data-signed-in]")) {
+      link.textContent = link.dataset.signedIn ?? "";
+      link.setAttribute("href", "/me");
+    }
+  } catch (error) {
+    // The guest's form stays, and does what it says.
+    if (!(error instanceof Refusal)) throw error;
+  }
 }
 
-/**
- * If the form names the member who is signed in, this makes their own sign-up and shows it. Returns whether it did.
- *
- * @param {HTMLFormElement} form
- * @param {Parameters<typeof namesMember>[0]} typed
- */
-export async function signUpIfOwn(form, typed) {
-  let headers;
-  try {
-    /** @type {Access["PersonToken"]} */
-    const { token } = await callApi("/access/me/token", {});
-    headers = { Authorization: `Bearer ${token}` };
-    if (!namesMember(typed, await callApi("/membership/me", undefined, headers))) return false;
-  } catch (error) {
-    if (hasErrorCode(error, ERROR_CODE.noResponse)) throw error;
-    return false; // Nobody is signed in.
-  }
+forms.own = async (form) => {
+  if ((await recheckActivity(form)) === "changed") return;
+  const grant = await fetchGrant();
+  if (grant?.member_id !== shownMemberId) return showTemplate(null, { memberName: null, isSignedOut: true });
   /** @type {Campaign["OwnSignupRequest"]} */
   const body = { activity_id: form.dataset.activity ?? "", series: isChecked(form, "series") };
   /** @type {Campaign["OwnSignup"]} */
-  const { status } = await callApi("/campaign/me/signups", body, headers);
+  const { status } = await callApi("/campaign/me/signups", body, headersFor(grant));
   showTemplate(status);
-  return true;
-}
+};
+
+actions.signUpGuest = () => {
+  updateValues({ memberName: null });
+  fieldOf(findForm("interest"), "name")?.focus();
+};

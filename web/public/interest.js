@@ -17,7 +17,7 @@
 
 /** @import { Receipt } from "../api/visitor.js" */
 import * as stored from "../api/visitor.js";
-import { recheckActivity, signUpIfOwn } from "./activity.js";
+import { offerOwnSignup, recheckActivity } from "./activity.js";
 import {
   actions,
   afterUpdate,
@@ -167,7 +167,6 @@ forms.interest = async (form) => {
   if (!email && hasTickedMail) throw new Refusal("invalid", ["email"]);
   const activityState = form.dataset.activity ? await recheckActivity(form) : null;
   if (activityState === "changed") return;
-  if (activityState && (await signUpIfOwn(form, contactDetails))) return;
   /** @type {Attempt["request"]} */
   const request = {
     ...contactDetails,
@@ -272,11 +271,12 @@ function showReceipts() {
 
 afterUpdate.push(showSignedUpTags, showReceipts);
 
-/** On an activity's page, thanks a visitor who has signed up already, or else shows the right one of the two forms. */
+/** On an activity's page, thanks a visitor who has signed up already, or else shows the form that suits them. */
 export function resumeSignup() {
   const form = findForm("interest");
   if (!form?.dataset.activity) return;
   const receipt = findReceiptFor(form.dataset.activity);
   if (receipt) thank(form, receipt.unit, receipt);
   else updateValues({ isInvited: Boolean(readInvitationToken()) });
+  offerOwnSignup();
 }

@@ -88,7 +88,7 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         save(page, "ändrat")
 
         leaders.accept_to_lead(phone, "Språkkafé")
-        expect(phone.get_by_text("2 är anmälda.")).to_be_visible()
+        expect(phone.get_by_text("2 anmälda.")).to_be_visible()
         leaders.tick_who_came(phone, {"Lisa Uteblir": False}, others=3)
         phone.get_by_label("Andra som kom").fill("4")
         newer = {"member_ids": [others[1].member_id], "guests": 3}

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.own_installation import embedded
@@ -237,18 +238,65 @@ def test_guest_sees_a_move_before_the_form_is_sent(page: Page, embedded: System)
     assert guest_count(embedded, activity_id) == 1
 
 
-@pytest.mark.parametrize(("name", "members"), [("Bo Ström", 1), ("Eva Ström", 0)])
-def test_signed_in_member_gets_their_own_signup_but_not_a_relatives(
-    page: Page, embedded: System, name: str, members: int
-) -> None:
-    activity_id = plan_activity(embedded, "2518", "Quiz")
-    sign_in(page, embedded, "member", name=name)
-    embedded.settle()
+def open_as_member(page: Page, system: System) -> str:
+    """Open a new activity's public page as a signed-in member, and return the activity's id."""
+    activity_id = plan_activity(system, "2518", "Quiz")
+    sign_in(page, system, "member", name="Eva Ström")
+    system.settle()
     page.goto(f"/mot-oss/2518/{activity_id}")
-    send(page)
+    expect(page.get_by_text("Du är inloggad som Eva Ström")).to_be_visible()
+    return activity_id
+
+
+def member_count(system: System, activity_id: str) -> int:
+    summary = system.call("GET", "campaign", f"/activities/{activity_id}/summary").json()
+    return int(summary["signed_up_members"])
+
+
+def test_signed_in_member_signs_up_without_typing(page: Page, embedded: System) -> None:
+    activity_id = open_as_member(page, embedded)
+    expect(page.get_by_role("textbox")).to_have_count(0)
+    check_accessibility(page)
+    page.get_by_role("button", name="Jag kommer").click()
     expect(page.locator("h1")).to_contain_text("Vi ses")
     check_accessibility(page)
 
-    assert guest_count(embedded, activity_id) == 1 - members
-    summary = embedded.call("GET", "campaign", f"/activities/{activity_id}/summary").json()
-    assert summary["signed_up_members"] == members
+    assert guest_count(embedded, activity_id) == 0
+    assert member_count(embedded, activity_id) == 1
+
+
+def test_signed_in_member_signs_up_a_guest(page: Page, embedded: System) -> None:
+    activity_id = open_as_member(page, embedded)
+    page.get_by_role("button", name="Anmäl en gäst").click()
+    send(page)
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+
+    assert guest_count(embedded, activity_id) == 1
+    assert member_count(embedded, activity_id) == 0
+
+
+def test_calendar_counts_members_and_guests_separately(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    activity_id = plan_activity(embedded, unit, "Quiz")
+    guest = {"unit": unit, "wish": "come", "consent": True, "activity_id": activity_id}
+    for name in ("Kim Öst", "Li Sund"):
+        body = guest | {"token": uuid4().hex, "name": name, "email": f"{uuid4().hex}@example.se"}
+        assert embedded.call("POST", "membership", "/interest", body).ok
+    chair = sign_in(page, embedded, "chair", unit)
+    embedded.settle()
+    assert chair.call("POST", "campaign", "/me/signups", {"activity_id": activity_id}).ok
+
+    page.goto("/activities")
+    expect(page.get_by_role("row", name="Anmälda 1 Gäster 2")).to_contain_text("Quiz")
+    page.goto("/")
+    expect(page.get_by_text("1 anmäld, 2 gäster")).to_be_visible()
+
+
+def test_member_whose_session_has_ended_is_told_so(page: Page, embedded: System) -> None:
+    activity_id = open_as_member(page, embedded)
+    page.context.clear_cookies()
+    page.get_by_role("button", name="Jag kommer").click()
+    expect(page.get_by_role("alert")).to_contain_text("ingen anmälan gjordes")
+    expect(page.get_by_label("Namn")).to_be_visible()
+
+    assert member_count(embedded, activity_id) == 0

@@ -1,9 +1,10 @@
 /** Activities and course sessions, in the one form that the month shows. */
 
-/** @import { Context, IconName } from "../../types.js" */
-/** @import { Activity } from "../../features/activities/activity_form.js" */
 import { getAll } from "../../api/client.js";
 import { hasRule } from "../../features/activities/details.js";
+/** @import { Context, IconName } from "../../types.js" */
+/** @import { Activity } from "../../features/activities/activity_form.js" */
+import { describeSignups } from "../../features/activities/signup_counts.js";
 import { startTimeOf } from "../../features/activities/times.js";
 import { addDays, dayOf, formatTime, instantOf } from "../../texts/formats.js";
 import { createResource } from "../../ui/resource.js";
@@ -47,8 +48,7 @@ function daysOf(first, start, end) {
 function activityNote(activity, isOver) {
   if (activity.status === "held") return t("month.came", { count: activity.members + activity.guests });
   if (isOver) return t("activities.stage.unreported");
-  const count = activity.signed_up_members + activity.signed_up_prospects;
-  return count ? t("month.coming", { count }) : "";
+  return describeSignups(activity.signed_up_members, activity.signed_up_prospects);
 }
 
 /** @type {(activity: Activity, unit: string) => Entry} */

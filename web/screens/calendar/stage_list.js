@@ -155,17 +155,18 @@ const numberColumn = (label, count) => ({
   isNumber: true,
 });
 
-const signedUp = numberColumn(
-  t("activities.signed_up"),
-  (activity) => activity.signed_up_members + activity.signed_up_prospects,
-);
+const SIGNUP_COLUMNS = [
+  numberColumn(t("activities.signed_up"), (activity) => activity.signed_up_members),
+  numberColumn(t("activities.guests"), (activity) => activity.signed_up_prospects),
+];
 
 /** @type {Record<Stage, Column<Activity>[]>} */
 const STAGE_COLUMNS = {
-  upcoming: [{ label: t("activities.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, signedUp],
-  unreported: [signedUp, { cell: renderWhoCameButton }],
+  upcoming: [{ label: t("activities.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, ...SIGNUP_COLUMNS],
+  unreported: [...SIGNUP_COLUMNS, { cell: renderWhoCameButton }],
   held: [
     numberColumn(t("activities.came"), (activity) => activity.members + activity.guests),
+    numberColumn(t("activities.of_whom_guests"), (activity) => activity.guests),
     { label: t("activities.grade"), cell: gradeOf, sortBy: (activity) => activity.grade, isNumber: true },
   ],
   cancelled: [{ label: t("activities.reason"), cell: (activity) => tag(cancelReasonOf(activity)) }],

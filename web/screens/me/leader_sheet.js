@@ -1,7 +1,7 @@
 /** The sheet, which tells an activity's leader who has signed up. It is rendered as a list, or as fields for checking who came. */
 
 /** @import { Fields, Values } from "../../ui/fields.js" */
-import { html, nothing } from "../../ui/html.js";
+import { html } from "../../ui/html.js";
 import { emptyState, itemList } from "../../ui/layout.js";
 import { t } from "./texts/index.js";
 
@@ -58,13 +58,23 @@ export function readSheet(values) {
   return { present: values.all("present"), guests: values.number("guests"), version };
 }
 
+/**
+ * Renders the names of the members who have signed up. The leader is always on the sheet, but is listed only if `count`
+ * includes them.
+ * @param {Sheet} sheet
+ * @param {number} count The number of members who have a seat.
+ */
+export function renderMemberList(sheet, count) {
+  const members = people(sheet).filter((person) => person.is_member);
+  const others = members.slice(1);
+  const hasLeaderSignedUp = count > others.filter((person) => !person.is_waiting).length;
+  const listed = hasLeaderSignedUp ? members : others;
+  if (!listed.length) return emptyState(t("leading.no_signups"));
+  return itemList(listed.map(({ name, about }) => ({ title: name, description: about })));
+}
+
 /** @param {Sheet} sheet */
-export function renderSignupList(sheet) {
-  const [_leader, ...entries] = people(sheet);
-  if (!entries.length) return emptyState(t("leading.no_signups"));
-  /** @param {typeof entries} some */
-  const list = (some) => itemList(some.map(({ name, about }) => ({ title: name, description: about })));
-  const guests = entries.filter((entry) => !entry.is_member);
-  const guestList = html`<h3>${t("leading.guest_list", { count: guests.length })}</h3>${list(guests)}`;
-  return html`${list(entries.filter((entry) => entry.is_member))}${guests.length ? guestList : nothing}`;
+export function renderGuestList(sheet) {
+  const guests = people(sheet).filter((person) => !person.is_member);
+  return itemList(guests.map(({ name }) => ({ title: name })));
 }

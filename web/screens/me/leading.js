@@ -1,9 +1,10 @@
 /** The activities that a member leads or is asked to lead: the card that lists them, and the dialog that answers. */
 
-/** @import { ErrorFormatter } from "../../ui/errors.js" */
-/** @import { Card } from "./cards.js" */
 import { getAll, post } from "../../api/client.js";
 import { descriptionOf } from "../../features/activities/description.js";
+/** @import { ErrorFormatter } from "../../ui/errors.js" */
+/** @import { Card } from "./cards.js" */
+import { describeSignups } from "../../features/activities/signup_counts.js";
 import { hoursOf } from "../../features/activities/times.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -95,14 +96,15 @@ export function openAnswerDialog(activity, dates = [activity]) {
  */
 function renderEntry(dates) {
   const [activity] = dates;
-  const { title, unit_name: unit, signed_up: count } = activity;
+  const { title, unit_name: unit, signed_up_prospects: guests } = activity;
   const day = formatLongDay(activity.starts_at);
   if (activity.leader_answer === "asked")
     return html`<p>${t("leading.asked", { unit, title, day })}</p>
       <div class="buttons">${button(t("leading.answer"), () => openAnswerDialog(activity, dates), { ariaContext: title })}</div>`;
   const isOver = activity.status === "held" || Date.parse(activity.ends_at) <= Date.now();
-  const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day, count });
-  return html`<p>${text}</p>
+  const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day });
+  const signups = describeSignups(activity.signed_up - guests, guests);
+  return html`<p>${text} ${isOver || !signups ? "" : `${signups}.`}</p>
     <p><a href="/me/activities/${activity.id}">${linkLabel(activity)}</a></p>`;
 }
 

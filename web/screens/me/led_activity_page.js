@@ -30,7 +30,7 @@ import { createResource, renderResource } from "../../ui/resource.js";
 import { shareButton } from "../../ui/share.js";
 import { switches } from "../../ui/switches.js";
 import { showPlan } from "./hosting.js";
-import { readSheet, renderSheetFields, renderSignupList } from "./leader_sheet.js";
+import { readSheet, renderGuestList, renderMemberList, renderSheetFields } from "./leader_sheet.js";
 import {
   canRecordAttendance,
   fetchLedActivities,
@@ -123,9 +123,15 @@ function renderStatus({ status, leader_answer }) {
 /** @param {PageData} pageData */
 function renderSignupCard({ activity, sheet }) {
   if (!isLeading(activity)) return nothing;
-  const title = t("activities.signups", { count: activity.signed_up });
-  if (!sheet) return card({ title }, html`<p class="soft">${t("leading.names_later")}</p>`);
-  return card({ title }, html`${renderSignupList(sheet)}<p class="soft">${t("leading.tick_later")}</p>`);
+  const guests = activity.signed_up_prospects;
+  const count = activity.signed_up - guests;
+  if (!sheet) {
+    const title = t(guests ? "activities.signups_and_guests" : "activities.signups", { count, guests });
+    return card({ title }, html`<p class="soft">${t("leading.names_later")}</p>`);
+  }
+  const members = html`${renderMemberList(sheet, count)}<p class="soft">${t("leading.tick_later")}</p>`;
+  return html`<div class="stack">${card({ title: t("activities.signups", { count }) }, members)}
+    ${guests ? card({ title: t("leading.guest_list", { count: guests }) }, renderGuestList(sheet)) : nothing}</div>`;
 }
 
 /** @param {PageData} pageData */

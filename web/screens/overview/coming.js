@@ -1,7 +1,8 @@
 /** The unit's next activities. */
 
-/** @import { Context } from "../../types.js" */
 import { get } from "../../api/client.js";
+/** @import { Context } from "../../types.js" */
+import { describeSignups } from "../../features/activities/signup_counts.js";
 import { startTimeOf } from "../../features/activities/times.js";
 import { capitalise, formatDate } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -24,7 +25,6 @@ const seriesOf = ({ series_id, id }) => series_id ?? id;
  * @param {string} unit The chosen unit. Activities of other units name their organiser.
  */
 function activityRow(activity, unit) {
-  const count = activity.signed_up_members + activity.signed_up_prospects;
   const day = capitalise(formatDate(activity.starts_at, { weekday: "short", day: "numeric", month: "short" }));
   const kind = programme.activity_kinds[activity.kind];
   return {
@@ -33,7 +33,7 @@ function activityRow(activity, unit) {
     description: [
       `${day}, ${startTimeOf(activity)}`,
       activity.unit !== unit && activity.unit_name,
-      count && t("overview.signed_up", { count }),
+      describeSignups(activity.signed_up_members, activity.signed_up_prospects),
     ]
       .filter(Boolean)
       .join(" · "),

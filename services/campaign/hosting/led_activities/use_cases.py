@@ -73,6 +73,8 @@ class LedActivity:
     plan: VersionRequest | None
     public_path: str | None
     signed_up: int
+    # How many of `signed_up` are not members.
+    signed_up_prospects: int
     has_sheet: bool
     version: int
 
@@ -125,6 +127,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
         unit_name=tree.check_known(activity.unit).name,
         link=activity.link if activity.leader_answer == "accepted" else None,
         signed_up=signups.members + signups.prospects,
+        signed_up_prospects=signups.prospects,
         plan=latest_texts(session, template_id) if template_id else None,
         has_sheet=may_see_sheet(activity),
         public_path=public_path_of(tree, activity.unit, activity.id) if activity.open else None,

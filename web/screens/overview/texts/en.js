@@ -56,7 +56,6 @@ export default {
   "overview.all_activities": "All activities",
   "overview.coming": "Coming up",
   "overview.nothing_planned": "No activity is planned.",
-  "overview.signed_up": { one: "{count} signed up", other: "{count} signed up" },
   "overview.search": "Find a member",
   "overview.support": "See all units",
   "overview.as_list": "Show all as a list",

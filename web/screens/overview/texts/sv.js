@@ -57,7 +57,6 @@ export default {
   "overview.all_activities": "Alla möten",
   "overview.coming": "Kommande",
   "overview.nothing_planned": "Inget möte är planerat.",
-  "overview.signed_up": { one: "{count} anmäld", other: "{count} anmälda" },
   "overview.search": "Sök medlem",
   "overview.support": "Se alla enheter",
   "overview.as_list": "Visa alla som en lista",

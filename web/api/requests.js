@@ -187,8 +187,12 @@ function canHoldRootName(object, key) {
  * @param {unknown} value
  */
 function translateField(key, value) {
+  const translate = (/** @type {string} */ text) => translateBuiltIn(text, STORED_LANGUAGE, language);
+  // A member's course session names its prerequisites by their titles.
+  if (key === "required" && this.course_id && Array.isArray(value)) return value.map(translate);
   if (!value || typeof value !== "string") return value;
-  if (BUILT_IN_FIELD.test(key)) return translateBuiltIn(value, STORED_LANGUAGE, language);
+  const isCourseInvitation = key === "subject" && this.kind === "course";
+  if (BUILT_IN_FIELD.test(key) || isCourseInvitation) return translate(value);
   if (value === STORED_ROOT_NAME && canHoldRootName(this, key)) return genericRootName(language);
   return value;
 }

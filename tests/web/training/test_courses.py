@@ -6,7 +6,7 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from infra.localisation.clock import add_months, now, rfc3339, today
 from tests.access.client import ok
@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
-from tests.web.conftest import DESK, check_accessibility, sign_in
+from tests.web.conftest import DESK, check_accessibility, new_page, sign_in
 from tests.web.controls import click, press_last, row_with, submit
 from tests.web.menus import choose_list, choose_more, open_tab
 from tests.web.steps.mailbox import recipients
@@ -73,6 +73,29 @@ def test_invitation_is_to_the_session_whose_page_it_began_on(page: Page, embedde
     press_last(page, "Bjud in")
 
     expect(page.get_by_role("dialog").get_by_label("Kurstillfälle")).to_have_value(later)
+
+
+def test_programme_course_is_named_in_the_readers_language(
+    browser: Browser, embedded: System
+) -> None:
+    unit = unused_branch()
+    courses = ok(embedded.call("GET", "training", "/courses?unit=SE&limit=500"))["items"]
+    course_id = next(course["id"] for course in courses if course["title"] == "Medlemsutbildning")
+    session = {"unit": unit, "mode": "remote", "starts_on": str(today() + timedelta(days=7))}
+    session_id = create(embedded, "training", "/sessions", session | {"course_id": course_id})
+    sequel = {"unit": unit, "kind": "member_education", "title": "Del två", "always_open": True}
+    create(embedded, "training", "/courses", sequel | {"required": [course_id]})
+    invitation = {"unit": unit, "kind": "course", "about_id": session_id, "member_list": "all"}
+    with new_page(browser, embedded, locale="en-GB") as page:
+        sign_in(page, embedded, "chair", unit)
+        embedded.settle()
+        ok(embedded.call("POST", "mail", "/invitations", invitation))
+
+        page.goto("/mailings")
+        expect(page.get_by_role("link", name="Member education")).to_be_visible()
+        page.goto("/me/calendar")
+        row = page.get_by_role("listitem").filter(has_text="Del två")
+        expect(row).to_contain_text("Member education")
 
 
 def test_page_says_why_a_freed_seat_stays_free(page: Page, embedded: System) -> None:

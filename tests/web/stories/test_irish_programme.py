@@ -169,7 +169,7 @@ def plan_ten_weeks(officer: Visitor) -> None:
     officer.click("Invite")
     page.get_by_label("Interest").select_option("buses")
     expect(page.get_by_text("2 members will get it")).to_be_visible()
-    officer.save("Send invitation", "on its way")
+    officer.save("Send invitation", "on its way to 2 people")
 
 
 def show_code_at_door(officer: Visitor, ireland: Installation) -> str:
@@ -212,7 +212,7 @@ def hold_activity(officer: Visitor) -> None:
     officer.click(TEMPLATE, "link")
     officer.click("Change")
     officer.fill({"Day": str(today()), "From": "00:00", "To": "00:01"})
-    officer.save("Save", "The activity was changed.")
+    officer.save("Save", "is changed.")
     officer.click("Who came?")
     page.get_by_role("checkbox", name="Sean Doyle").check()
     officer.save("Save: 1 came", "1 came")

@@ -8,8 +8,10 @@ from infra.contracts.recipients import COUNT_AUDIENCE, MAX_IDS, AudienceRequest
 from infra.core.chunks import in_chunks
 from infra.core.errors import invalid
 from infra.database import Database
+from infra.validation.schema import load, not_none
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Addressees
+from services.mail.messages.models import Message
 from services.mail.preferences.preferences import Choice
 
 CHOICE_OF = {"mailing": "mailings", "invitation": "invitations", "summons": None}
@@ -26,6 +28,12 @@ def audience_of(addressees: Addressees) -> AudienceRequest:
         # An officer can write to an unconfirmed member by name, but lists leave them out.
         only_confirmed=not addressees.member_ids,
     )
+
+
+def audience_of_invitation(message: Message, addressees: Addressees) -> AudienceRequest:
+    """Return the whole audience. Sending and erasures narrow the one that is stored."""
+    stored = not_none(message.audience) | {"after": None, "member_ids": None}
+    return replace(load(AudienceRequest, stored), member_ids=addressees.member_ids)
 
 
 def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:

@@ -13,6 +13,7 @@ from infra.contracts.languages import DEFAULT_LANGUAGE, LANGUAGES
 from infra.contracts.recipients import (
     GET_PAPER_COPY,
     LIST_SENDERS,
+    AudienceRequest,
     PaperRequest,
     PaperResponse,
     RecipientsRequest,
@@ -64,10 +65,9 @@ class MailingEntrypoints(MailBase):
     def count_audience(self, tree: Tree, body: schemas.CountRequest) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
-        return self._count(body, body.sent_as)
+        return self._count(audiences.audience_of(body), body.sent_as)
 
-    def _count(self, addressees: schemas.Addressees, sent_as: str) -> schemas.AudienceResponse:
-        audience = audiences.audience_of(addressees)
+    def _count(self, audience: AudienceRequest, sent_as: str) -> schemas.AudienceResponse:
         counts = audiences.count_audience(self.database, self.lookups(), audience, sent_as)
         return schemas.AudienceResponse(**counts, local_mailbox=self._uses_local_mailbox())
 
@@ -144,15 +144,14 @@ class MailingEntrypoints(MailBase):
         its unit. A sent course invitation counts towards the party's duty to offer the member
         training. Invitations to the member survey are sent automatically instead.
         """
-        is_to_whole_list = body.member_ids is None
-        if is_to_whole_list or body.send_at:
+        if body.member_ids is None or body.send_at:
             self.caller.require("mail:send")
         with self.database.read_only() as session:
             stored = session.get(Message, body.id)
         message = stored or new_invitation(self.lookups(), tree, self.caller, body)
         # Counting asks membership, which can fail, so it comes before anything is stored.
         sent_as = "summons" if message.is_summons else "invitation"
-        audience = None if is_to_whole_list else self._count(body, sent_as)
+        audience = self._count(audiences.audience_of_invitation(message, body), sent_as)
         created = self._replay(tree, body) if stored else self._create(tree, message)
         started = schemas.StartedInvitation(**vars(created.value), audience=audience)
         return Created(started, is_new=created.is_new)

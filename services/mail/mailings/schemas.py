@@ -206,8 +206,7 @@ class ConfirmationRequest:
 class StartedInvitation(MessageResponse):
     """An invitation that has been accepted for sending.
 
-    If it is to `member_ids`, `audience` says how many of them can get it, and why the others
-    cannot. Count a whole list with `POST /audience`.
+    `audience` says how many of the invited can get it now, and why the others cannot.
     """
 
-    audience: AudienceResponse | None
+    audience: AudienceResponse

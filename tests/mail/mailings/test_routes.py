@@ -94,6 +94,21 @@ def test_invitation_says_how_many_of_the_chosen_it_cannot_reach(mail: MailSystem
         assert sent["audience"]["no_address"] == 1
 
 
+def test_invitation_to_a_whole_list_counts_those_whom_it_is_sent_to(mail: MailSystem) -> None:
+    unit = unused_branch()
+    mail.join(unit, email=None)
+    mail.join(unit)
+    request = {"id": str(uuid4()), "kind": "activity", "about_id": mail.plan_activity(unit)}
+    request |= {"unit": unit, "member_list": "all"}
+
+    first = mail.post("mail", "/invitations", request)["audience"]
+
+    assert first["recipients"] == 1
+    assert first["no_address"] == 1
+    assert mail.result(request["id"]) == {SENT: 1, ("suppressed", "no_address"): 1}
+    assert mail.post("mail", "/invitations", request)["audience"] == first
+
+
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:
     chosen = mail.join("2583")
     other = mail.join("2583")

@@ -87,7 +87,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     press_last(page, "Bjud in till kurs")
     choose_course(page, "Ny i Borlänge")
     press_last(page, "Bjud in 1 medlem")
-    expect(page.get_by_role("dialog").get_by_text("Inbjudan är på väg.")).to_be_visible()
+    expect(page.get_by_role("dialog").get_by_text("på väg till en person.")).to_be_visible()
     press_last(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     expect(page.get_by_role("dialog")).to_have_count(1)

@@ -74,22 +74,22 @@ function createInvitationsView({ id, unit, member, contact, email_bounced }, sco
   const hasWorkingEmail = contact?.email && !email_bounced;
   if (!isCurrentMember || !hasWorkingEmail || !scopes.includes("mail:invite")) return () => nothing;
   const mayOfferCourses = scopes.includes("training:offer");
-  let isSent = false;
+  let confirmation = "";
 
   /** @param {typeof inviteToCourse} openInvitationDialog */
   async function invite(openInvitationDialog) {
-    isSent = false;
-    isSent = Boolean(await openInvitationDialog([id], unit));
+    confirmation = "";
+    confirmation = String((await openInvitationDialog([id], unit)) || "");
     rerender();
   }
 
-  // The person's dialog hides the page's toast, so it says itself that the invitation was sent.
+  // The person's dialog hides the page's toast, so it repeats the confirmation.
   return () => html`<div>
     <div class="buttons">
       ${mayOfferCourses ? button(t("invite.title.course"), () => invite(inviteToCourse)) : nothing}
       ${button(t("invite.title.activity"), () => invite(inviteToActivity))}
     </div>
-    <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
+    <p class="soft" role="status">${confirmation}</p></div>`;
 }
 
 /**

@@ -15,6 +15,7 @@ import { createStaticResource, renderResource } from "../../ui/resource.js";
 import { createReplyNotice } from "./contact_address.js";
 import { formatButtons } from "./format_buttons.js";
 import { describeFile, formattedText } from "./formatted_text.js";
+import { confirmInvitation } from "./invitation_result.js";
 import { t } from "./texts/index.js";
 
 /**
@@ -93,15 +94,6 @@ const describeRefusal = (name, cause) => t(`mailings.file.${cause}`, { name });
  */
 export const describeSending = (sendAt, ifAtOnce) =>
   sendAt ? t("mailings.scheduled_about", { when: formatInstant(sendAt) }) : ifAtOnce;
-
-/** @param {Mail["AudienceResponse"]} audience */
-function describeSkipped({ no_address, bounced_before, unsubscribed }) {
-  const count = no_address + bounced_before;
-  return [
-    count && t("invite.skipped.no_address", { count }),
-    unsubscribed && t("invite.skipped.unsubscribed", { count: unsubscribed }),
-  ].filter(Boolean);
-}
 
 /** A form renders these fields with `render`, and saves through `send` or `invite`. */
 export class MessageFields {
@@ -243,18 +235,16 @@ export class MessageFields {
   }
 
   /**
-   * Sends an invitation, which gets the form's id. The result says whom of the chosen members it cannot reach.
+   * Sends an invitation, which gets the form's id. The result says how many it reaches, and whom it skips.
    * @param {Values} values
    * @param {Mail["InvitationRequest"]} invitation
-   * @param {string} ifAtOnce The confirmation, unless the invitation is scheduled or reaches nobody.
+   * @param {string} [consequence] A sentence about what follows, if the invitation reaches anybody.
    */
-  async invite(values, invitation, ifAtOnce) {
-    const { send_at, audience } = await this.send(values, (message) =>
+  async invite(values, invitation, consequence) {
+    const started = await this.send(values, (message) =>
       post("/mail/invitations", { body: { id: values.id, ...invitation, ...message } }),
     );
-    const skipped = audience ? describeSkipped(audience) : [];
-    const outcome = audience?.recipients === 0 && !send_at ? t("invite.nobody") : describeSending(send_at, ifAtOnce);
-    return { successMessage: [outcome, ...skipped].join(" "), isIncomplete: skipped.length > 0 };
+    return confirmInvitation(started, consequence);
   }
 
   /**

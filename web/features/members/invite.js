@@ -1,4 +1,4 @@
-/** Dialogs that invite members to an activity or a course. Each resolves when it has closed, to true if it invited. */
+/** Dialogs that invite members to an activity or a course. Each resolves when it has closed, to the confirmation if it invited. */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Selection } from "../mail/selection.js" */
@@ -97,7 +97,7 @@ function invite(kind, invited, unitOrCode) {
     kind === "activity" ? fetchActivities(unit) : fetchCourseSessions(unit),
   );
   const message = new MessageFields(unit);
-  let isSent = false;
+  let confirmation = "";
   const form = new Form({
     submitLabel: t("invite.send", { count }),
     fields: (fields) => html`
@@ -106,10 +106,10 @@ function invite(kind, invited, unitOrCode) {
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
       const invitation = { unit, kind, about_id: values.text("about_id"), ...selection };
-      const result = await message.invite(values, invitation, t("invite.done"));
-      isSent = true;
+      const result = await message.invite(values, invitation);
+      confirmation = result.successMessage;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
-      // A whole list is counted while it is sent, so its result is on the mailing's page.
+      // A whole list has no row to mark, so the notice links to the mailing's page.
       return selection.member_ids ? { ...result, rowId } : { ...result, href: buildUrl(`/mailings/${values.id}`) };
     },
     formatError: ({ errors }) => (errors.member_ids ? t("invite.not_members") : undefined),
@@ -117,7 +117,7 @@ function invite(kind, invited, unitOrCode) {
   const renderNoOccasion = () =>
     kind === "course" ? renderNoSession(unit, occasions) : emptyState(t("invite.none.activity"));
   return openDialog(t(`invite.title.${kind}`), (close) =>
-    renderResource(occasions, (all) => (all.length ? form.render(() => close(isSent)) : renderNoOccasion())),
+    renderResource(occasions, (all) => (all.length ? form.render(() => close(confirmation)) : renderNoOccasion())),
   );
 }
 

@@ -77,7 +77,7 @@ export function openInvitationForm({ id: about_id, kind, unit, unit_name, board_
       const counts = await count(selection);
       if (!counts.recipients && !describeLetters(counts, selection))
         throw new ValidationError({ member_list: t("mailings.nobody") });
-      const result = await message.invite(values, { unit, kind: "activity", about_id, ...selection }, t("invite.done"));
+      const result = await message.invite(values, { unit, kind: "activity", about_id, ...selection });
       return { ...result, href: buildUrl(`/mailings/${values.id}`) };
     },
   });

@@ -17,6 +17,7 @@ import { download, post } from "../../api/client.js";
 import { limits } from "../../api/limits/campaign.js";
 import { inviteToConsultation } from "../../features/consultations/asking.js";
 import { formatMoment } from "../../features/consultations/views.js";
+import { confirmInvitation } from "../../features/mail/invitation_result.js";
 import { renderTakedownButton } from "../../features/takedown.js";
 import { addDays, dayOf, formatDay, instantOf, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
@@ -34,10 +35,9 @@ const MAX_EXTENSION_DAYS = 30;
 function mailInvitation({ id, unit, askerName }) {
   const title = t("consultations.mail");
   const message = t("consultations.mail_about", { unit: askerName });
-  return confirmAndMutate({ title, message, confirmLabel: title, isDestructive: false }, async () => {
-    await inviteToConsultation(id, unit);
-    return { successMessage: t("invite.done") };
-  });
+  return confirmAndMutate({ title, message, confirmLabel: title, isDestructive: false }, async () =>
+    confirmInvitation(await inviteToConsultation(id, unit)),
+  );
 }
 
 /**

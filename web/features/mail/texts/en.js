@@ -23,14 +23,19 @@ export default {
   "contact.replies": "Replies go to",
   "contact.who_changes": "The {role.leadership} can set an address of your own under Board.",
   "invite.text": "Your own words",
+  "invite.done": {
+    one: "The invitation is on its way to one person.",
+    other: "The invitation is on its way to {count} people.",
+  },
+  "invite.would_reach": { one: "Today it would reach one person.", other: "Today it would reach {count} people." },
   "invite.nobody": "The invitation reaches nobody by e-mail.",
   "invite.skipped.no_address": {
-    one: "One member has no working e-mail address, and is skipped.",
-    other: "{count} members have no working e-mail address, and are skipped.",
+    one: "One person has no working e-mail address, and is skipped.",
+    other: "{count} people have no working e-mail address, and are skipped.",
   },
   "invite.skipped.unsubscribed": {
-    one: "One member has turned invitations off, and is skipped.",
-    other: "{count} members have turned invitations off, and are skipped.",
+    one: "One person has turned invitations off, and is skipped.",
+    other: "{count} people have turned invitations off, and are skipped.",
   },
   "mailings.holders_of": "Every {role} in the units below",
   "mailings.list.all": "All members",

@@ -130,7 +130,7 @@ def follow_up(page: Page, system: System) -> None:
     expect(topics.get_by_role("listitem")).to_contain_text(["Skola", "Bostad"])
     click(second, "Stryk rapporterna")
     click(page.get_by_role("dialog"), "Stryk rapporterna")
-    expect(page.get_by_text("Rapporterna är strukna, med ")).to_be_visible()
+    expect(page.get_by_text("Rapporterna är strukna, med 1 samtal.")).to_be_visible()
     follow(page, "Vasastan 1")
     expect(page.get_by_text("0 att knacka")).to_be_visible()
     page.goto("/doors")

@@ -1,4 +1,4 @@
-"""A volunteer's phone is withdrawn. Its reports can be voided, and its areas freed."""
+"""An officer voids a phone's reports: one day's, or all of them when the phone is withdrawn."""
 
 from collections.abc import Callable
 from typing import Any
@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
 from tests.conftest import System
+from tests.support.door_reports import phone_report, tallied_doors
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
@@ -15,6 +16,8 @@ from tests.web.steps.goal_board import conversations_on_board
 
 UNIT = "0763"
 """Tingsryd, a branch that no other test uses."""
+ROW_UNIT = "2361"
+"""Härjedalen, which no other test uses either."""
 
 
 def report_and_take_area(system: System, link_token: str) -> None:
@@ -61,3 +64,31 @@ def test_withdrawal_voids_reports_and_frees_areas(
     expect(page.get_by_text("Rapporterna är strukna, med 200 samtal.")).to_be_visible()
     assert conversations_on_board(embedded, UNIT) == 0
     assert count_free_areas(embedded) == 3
+
+
+def test_void_of_a_row_names_and_removes_what_the_row_shows(
+    page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
+) -> None:
+    area = {"unit": ROW_UNIT, "name": "Byn", "door_count": 9}
+    assert embedded.call("POST", "campaign", "/areas", area).ok
+    phone = take_area(embedded, new_link(unit=ROW_UNIT)["token"])
+
+    def send(*items: dict[str, Any]) -> None:
+        body = {"items": items}
+        assert embedded.call("POST", "campaign", "/phone-reports", body, phone["token"]).ok
+
+    send(*tallied_doors(ROW_UNIT, phone["area_id"], conversation=2, declined=1)["items"])
+    send(phone_report(ROW_UNIT, arena="workplace", count=6))
+    sign_in(page, embedded, "programme_officer", ROW_UNIT)
+    page.goto("/doors/day")
+    row = row_of(page, "Telefon för telefon", "Byn")
+    expect(row).to_contain_text("varav 6 på annan plats")
+    click(row, "Stryk rapporterna")
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("8 samtal och 3 knackningar")
+    send(phone_report(ROW_UNIT, arena="workplace"))
+
+    click(dialog, "Stryk rapporterna")
+
+    expect(page.get_by_text("Rapporterna är strukna, med 8 samtal.")).to_be_visible()
+    assert conversations_on_board(embedded, ROW_UNIT) == 1

@@ -13,7 +13,7 @@ from uuid import uuid4
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Route, expect
+from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Request, Route, expect
 
 from infra.localisation import clock
 from tests.access.client import ok
@@ -627,6 +627,32 @@ def test_later_taps_postpone_no_report_and_keep_their_time_for_topics(phone: Pho
     page.clock.fast_forward(20_000)
     expect(page.get_by_text(ALL_SENT, exact=True)).to_be_visible()
     expect(page.get_by_label("Ämne")).to_be_disabled()
+
+
+def test_correcting_or_undoing_the_last_tap_takes_its_topics_along(phone: Phone) -> None:
+    page = phone.page
+    get_stairwell(phone)
+    phone.tap()
+    page.get_by_label("Ämne").select_option("bostad")
+    phone.wait_until_sent()
+    sent: dict[str, Any] = {}
+
+    def note_items(request: Request) -> None:
+        if request.url.endswith("/phone-reports"):
+            items = json.loads(request.post_data or "")["items"]
+            sent.update({item["id"]: item for item in items})
+
+    page.on("request", note_items)
+    page.get_by_label("Våning 1, dörr 1").click()
+    press(page, "Ingen öppnade")
+    phone.wait_until_sent()
+    press(page, "Ångra")
+    expect(page.locator("h1")).to_have_text("1 samtal i dag")
+    phone.wait_until_sent()
+
+    # The void of the conversation, "No answer", the void of that, and the conversation again.
+    assert [item.get("topics") for item in sent.values()] == [["bostad"], None, None, ["bostad"]]
+    assert '"topics":["bostad"]' not in page.evaluate(STORED_LOG)
 
 
 def test_earlier_door_is_corrected_offline_after_a_reload_and_that_is_undone(phone: Phone) -> None:

@@ -135,7 +135,9 @@ def test_oversized_or_malformed_batch_is_rejected_entirely(
 def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> None:
     with unchanged():
         expected = {"results": [], "created": 0, "exists": 0, "rejected": 0}
-        assert batch.post([]).json() == expected
+        answer = batch.post([]).json()
+    # A route's own fields, such as those that tell a phone of voids, are empty lists.
+    assert answer == {name: [] for name in answer} | expected
 
 
 @pytest.mark.extended

@@ -21,6 +21,7 @@ from services.membership.commitment_queue import ONE_TIME_YEAR, queue_commitment
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import withdraw_ground
 from services.membership.member_details.member import Member
+from services.membership.member_details.queries import lock_members
 from services.membership.roles.events import RoleChanged, RoleEnded, RoleStarted, RoleVoided
 from services.membership.roles.holders import check_chair_remains
 from services.membership.roles.models import HeldRole
@@ -30,6 +31,21 @@ from services.membership.roles.schemas import (
 
 # From now on, every write that changes what the API shows of a role publishes `role_changed`.
 announce_changes(HeldRole, lambda key: RoleChanged(role_id=key), RoleResponse)
+
+
+def lock_with_holder(session: Session, held_role: HeldRole) -> None:
+    """Lock the member who holds the role, and then lock and reload the role."""
+    session.flush()  # The rollback below must not lose pending changes.
+    while True:
+        holder_id = held_role.member_id
+        with session.connection().begin_nested() as savepoint:
+            lock_members(session, holder_id)
+            session.refresh(held_role, with_for_update=True)
+            if held_role.member_id == holder_id:
+                return
+            # A merge or its undo has moved the role. Release the locks before taking the new
+            # holder's, since that would be out of order and could deadlock.
+            savepoint.rollback()
 
 
 def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:

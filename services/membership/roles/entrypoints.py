@@ -36,7 +36,7 @@ from services.membership.member_details.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_details.queries import get_own_member, lock_members
+from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, MemberView
 from services.membership.register.segments import elected_members
@@ -137,8 +137,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     ) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
         self._require_scope_and_passkey(held_role.role)
-        lock_members(session, held_role.member_id)  # A member is locked before their roles.
-        session.refresh(held_role, with_for_update=True)
+        corrections.lock_with_holder(session, held_role)
         corrections.void_role(session, held_role)
         return held_role
 

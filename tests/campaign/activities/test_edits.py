@@ -145,9 +145,8 @@ def test_hosted_meeting_gets_its_link_back_unless_the_host_has_left(
     kept = undo(session, meeting, request.edit_id)
 
     assert bool(kept) == has_left
-    assert (meeting.status, meeting.link) == (
-        ("cancelled", None) if has_left else ("planned", LINK)
-    )
+    assert meeting.status == ("cancelled" if has_left else "planned")
+    assert meeting.link == (None if has_left else LINK)
 
 
 def test_undo_leaves_a_date_that_another_unit_has_taken_over(

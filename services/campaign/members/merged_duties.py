@@ -12,7 +12,7 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from services.campaign.activities.leaders import reassign_leader
-from services.campaign.activities.models import Activity
+from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.areas.assignments import return_areas
 from services.campaign.hosting.offers import HostOffer
@@ -52,6 +52,7 @@ def take_over_departure(
     record_ids = {*own_ids, *return_areas(session, own_ids, member_id, holder_id)}
     merged = find_taken(session, own_ids, "merged_leader", "merged_host_offer")
     record_ids |= {taken.record_id for taken in merged}
+    record_ids.update(session.scalars(select(Signup.id).filter_by(member_id=member_id)))
     for taken in find_taken(session, [holder_id], *get_args(DepartureKind)):
         if holder_id != member_id and taken.record_id in record_ids:
             note_taken(session, member_id, taken.kind, taken.record_id, **taken.former_values)

@@ -107,12 +107,19 @@ def _return_at_activity(
         if _has_active_signup(session, activity, person_id):
             continue
         if has_left(session, person_id):
-            own = update(Signup).filter_by(activity_id=activity.id, member_id=person_id)
-            cancelled_by_merge = own.where(Signup.status_before_merge.is_not(None))
-            released = {"status_before_merge": None, "cancelled_by_departure": True}
-            session.execute(cancelled_by_merge.values(released))
+            _leave_to_departure(session, activity, person_id)
         else:
             _restore_or_release(session, activity, person_id, borrowed_seats.get(person_id))
+
+
+def _leave_to_departure(session: Session, activity: Activity, member_id: UUID) -> None:
+    """Let the undo of the member's departure restore the sign-ups that the merge cancelled."""
+    own = select(Signup).filter_by(activity_id=activity.id, member_id=member_id)
+    for signup in session.scalars(own.where(Signup.status_before_merge.is_not(None))).all():
+        if signup.status_before_merge == "signed_up":
+            note_taken(session, member_id, "seat", signup.id)
+        signup.status_before_merge = None
+        signup.cancelled_by_departure = True
 
 
 def _has_active_signup(session: Session, activity: Activity, member_id: UUID) -> bool:
@@ -140,6 +147,8 @@ def _restore_or_release(
             return
         # The member is on the waiting list, like Bo in the example.
         lost_seat = signup if had_own_seat else borrowed_seat
+        if had_own_seat:
+            note_taken(session, member_id, "lost_seat", signup.id)
     if lost_seat is not None:
         announce_release(session, activity, lost_seat, member_id=member_id)
 

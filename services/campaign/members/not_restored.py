@@ -14,8 +14,9 @@ from services.campaign.members.taken_records import find_taken
 
 
 def list_not_restored(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
+    signup_ids = [taken.record_id for taken in find_taken(session, ids, "lost_seat")]
     waiting = select(Signup.activity_id).where(
-        Signup.member_id.in_(ids), Signup.status == "waiting"
+        Signup.id.in_(signup_ids), Signup.status == "waiting"
     )
     kinds = dict.fromkeys(session.scalars(waiting), "seat")
     kinds |= {taken.record_id: "leader" for taken in find_taken(session, ids, "lost_leader")}

@@ -29,6 +29,7 @@ from services.campaign.activities.signups.seats import (
     release_seat,
 )
 from services.campaign.member_merges import resolve_member_ids
+from services.campaign.members.taken_records import find_taken, note_taken
 
 ACTIVE_CONDITION = Signup.status != "cancelled"
 SEATED_CONDITION = Signup.status == "signed_up"
@@ -48,6 +49,8 @@ def release_signups(
                 if is_erased:
                     signup.status = "cancelled"
                 else:
+                    if signup.status == "signed_up" and signup.member_id:
+                        note_taken(session, signup.member_id, "seat", signup.id)
                     release_seat(session, activity, signup)
                 signup.cancelled_by_departure = True
             fill_free_seats(session, activity)
@@ -63,6 +66,9 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     with grouped_announcements(session):
         for activity, signups in _lock_upcoming(session, released_condition):
             reactivate_signups(session, activity, signups)
+    for taken in find_taken(session, member_ids, "seat"):
+        if session.scalar(select(Signup.status).filter_by(id=taken.record_id)) == "waiting":
+            note_taken(session, taken.recorded_for, "lost_seat", taken.record_id)
     make_cancellations_final(session, member_ids)
 
 

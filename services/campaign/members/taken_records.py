@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base
 
 MergeKind = Literal["merged_leader", "merged_host_offer", "merged_signup"]
-DepartureKind = Literal["area", "leader", "hosted_activity", "host_offer", "leader_offer"]
-LostKind = Literal["lost_area", "lost_leader"]
+DepartureKind = Literal["area", "leader", "hosted_activity", "host_offer", "leader_offer", "seat"]
+LostKind = Literal["lost_area", "lost_leader", "lost_seat"]
 """What the member's latest undo could not give back, because later work stands."""
 Kind = MergeKind | DepartureKind | LostKind
 

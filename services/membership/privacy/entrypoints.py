@@ -364,9 +364,9 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> HistoryResponse:
         """List what a member lacks after an undone merge or departure. The reading is logged.
 
-        An entry's `kind` is `seat` for a course or an activity whose waiting list the member is on,
-        `area` for an area that has been handed out again, and `leader` for an activity that has got
-        another leader.
+        An entry's `kind` is `seat` for a course or an activity in which the member had a seat and
+        now waits for one, `area` for an area that has been handed out again, and `leader` for an
+        activity that has got another leader.
         """
         with self.database.transaction() as session:
             if member.status != "member":

@@ -1,7 +1,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, String, UniqueConstraint
+from sqlalchemy import ForeignKey, String, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, UtcDateTime
@@ -22,6 +22,9 @@ class Enrolment(Base):
 
     `recorded_for` is the record that was enrolled, if that is not `member_id`.
     `merged_enrolments.py` explains it, and `state_before_merge`.
+
+    `has_lost_seat` means that the member's latest departure or merge took the enrolment's seat, and
+    that it has got none since.
     """
 
     __tablename__ = "enrolment"
@@ -37,6 +40,7 @@ class Enrolment(Base):
     recorded_for: Mapped[UUID | None] = mapped_column("merged_from")
     state_before_merge: Mapped[str | None] = mapped_column(String(20))
     offer_id: Mapped[UUID | None]
+    has_lost_seat: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
     def owner_id(self) -> UUID | None:

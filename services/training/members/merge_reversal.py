@@ -132,11 +132,12 @@ def _give_best(
         best.state_at_cancellation = state
     elif course_session.is_over:
         best.state = state
-    elif former_members(session, [member_id]):
-        session.merge(ReleasedSeat(enrolment_id=best.id, member_id=member_id))
     else:
-        best.state = "waiting"
-        return [best]
+        best.has_lost_seat = state == "enrolled"
+        if not former_members(session, [member_id]):
+            best.state = "waiting"
+            return [best]
+        session.merge(ReleasedSeat(enrolment_id=best.id, member_id=member_id))
     return []
 
 

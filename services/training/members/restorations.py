@@ -70,9 +70,9 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
 
 
 def list_not_restored(session: Session, members: Collection[UUID]) -> list[HistoryEntry]:
-    """List the upcoming course sessions in which the members wait for a seat."""
+    """List the upcoming course sessions in which the members wait for a seat that they had."""
     waiting = select(Enrolment.session_id).where(
-        Enrolment.member_id.in_(members), Enrolment.state == "waiting"
+        Enrolment.member_id.in_(members), Enrolment.state == "waiting", Enrolment.has_lost_seat
     )
     query = select(CourseSession, Course.title).join(Course, Course.id == CourseSession.course_id)
     query = query.where(CourseSession.id.in_(waiting)).order_by(

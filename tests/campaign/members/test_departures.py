@@ -18,7 +18,7 @@ from infra.localisation import clock
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.members.changes import apply_membership_changes, erase_members
-from services.campaign.members.merges import merge_members
+from services.campaign.members.merges import merge_members, undo_merge
 from services.campaign.members.not_restored import list_not_restored
 from services.campaign.members.privacy import history_of
 from tests.campaign.factories import areas as areas_factory
@@ -200,13 +200,25 @@ def test_former_member_cannot_keep_or_receive_an_area(database: Database) -> Non
     assert set(refused.value.errors) == {"assignee"}
 
 
-def test_undo_names_a_seat_that_was_given_away(
-    session: Session, three_signups: list[Signup]
-) -> None:
-    deliver(session, LEFT, DEPARTURE_VOIDED)
+@pytest.mark.parametrize("action", ["departure", "merge", "departure while merged"])
+def test_undo_names_only_the_seat_that_the_action_took(session: Session, action: str) -> None:
+    seated, queued = (make_activity(session, capacity=2) for _ in range(2))
+    holder = (ANNA, BO) if action == "departure while merged" else (BO, ANNA)
+    for activity, line in ((seated, (*holder, CILLA, uuid4())), (queued, (CILLA, uuid4(), ANNA))):
+        for member_id in line:
+            sign_up(session, activity, member_id=member_id)
+
+    if action == "departure":
+        deliver(session, LEFT, LEFT, DEPARTURE_VOIDED)
+    else:
+        merge_members(session, ANNA, BO)
+        if action == "departure while merged":
+            deliver(session, event("member_left", BO, left_on=DAY))
+        undo_merge(session, ANNA, BO, revision=1)
+
     [entry] = list_not_restored(session, [ANNA])
     assert entry.kind == "seat"
-    assert entry.about_id == three_signups[0].activity_id
+    assert entry.about_id == seated.id
 
 
 def test_leader_who_was_asked_meanwhile_stays_and_the_undo_says_so(session: Session) -> None:

@@ -45,7 +45,6 @@ LEFT_OUT = {
         "a service's log of the events that it has heard, also of those that were corrected",
     ),
     "unit_names": "it explains the units in those logs",
-    "unsent_changes": "a log of the earlier values, which the fee system may have been sent",
     "transfers.id": "it is a serial number",
     "imposed_addresses": "a log of who could have signed in with another record's address",
     "access": "what lets somebody sign in is revoked for good, and the undo says so",
@@ -176,9 +175,7 @@ def is_comparable(request: Request, action: Callable[[Party], Steps], party: Par
     """Leave out the work in between that means something else after the action."""
     is_about_bo = party.bo in request.line + str(request.body) or request.member == party.bo
     if action is merge:
-        # A merged record's sessions are revoked, and whoever takes part is the remaining record.
-        takes_part = re.search("/completions|/attendance", request.line)
-        return not is_about_bo or not (request.member or takes_part)
+        return not is_about_bo or not request.member  # A merged record's sessions are revoked.
     # A member who has moved on, or left, cannot be moved back.
     return not is_about_bo or not re.search("/transfer|/leave$", request.line)
 

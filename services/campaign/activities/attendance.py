@@ -3,9 +3,9 @@
 Each member's attendance is published as ActivityAttended, and taken back with AttendanceVoided. A
 prospect's attendance is published only once they have joined, under their new member id.
 
-A void must name the same id as the event that it takes back, so a member's row keeps that
-*published id* in `recorded_for`. It differs from `member_id` only after a merge, which can also
-leave a member with two rows for one activity (see `attendance_merges.py`).
+A member's row keeps the id that was sent in `recorded_for`. That is also the *published id*, which
+its event and any void name. It differs from `member_id` only after a merge, which can also leave a
+member with two rows for one activity (see `attendance_merges.py`).
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -83,15 +83,18 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     if request.signatures is not None:
         activity.signatures = request.signatures
     is_first_report = activity.hold(request.held_on)
-    present_ids = _resolve_present_members(session, request.member_ids)
+    present = _resolve_present_members(session, request.member_ids)
 
-    voided_ids: Sequence[UUID] = []
+    before = published_id_by_member(session, activity)
     if request.absent:
         _remove_and_void_prospects(
             session, activity, ProspectAttendance.prospect_id.in_(request.absent)
         )
-        voided_ids = _remove_members(session, activity, request.absent, present_ids)
-    new_member_ids = _add_members(session, activity, present_ids)
+        _remove_members(session, activity, request.absent, set(present.values()))
+    _add_members(session, activity, present, before.keys())
+    published_ids = set(published_id_by_member(session, activity).values())
+    voided_ids = set(before.values()) - published_ids
+    new_member_ids = published_ids - set(before.values())
     new_prospect_ids = _add_prospects(session, activity, request.prospect_ids)
 
     guests = activity.guests if request.guests is None else request.guests
@@ -111,7 +114,8 @@ def is_recorded(session: Session, activity: Activity, request: AttendanceRequest
     """Return whether the request would change nothing, as when it is repeated."""
     attendees = get_attendees(session, activity)
     recorded_ids = {*attendees.member_ids, *attendees.prospect_ids}
-    present_ids = {*_resolve_present_members(session, request.member_ids), *request.prospect_ids}
+    present = _resolve_present_members(session, request.member_ids)
+    present_ids = {*present.values(), *request.prospect_ids}
     return (
         activity.status == "held"
         and present_ids <= recorded_ids
@@ -129,21 +133,30 @@ def _check_request(activity: Activity, request: AttendanceRequest) -> None:
         raise invalid("absent", "A person is both present and absent. Name them only once.")
 
 
-def _resolve_present_members(session: Session, member_ids: Sequence[UUID]) -> set[UUID]:
-    """Return the members' ids after merges, without erased members. Refuses unknown ids."""
+def _resolve_present_members(session: Session, member_ids: Sequence[UUID]) -> dict[UUID, UUID]:
+    """Map each id to the id after merges, without erased members. Refuses unknown ids."""
     ids_by_field = {f"member_ids.{index}": member_id for index, member_id in enumerate(member_ids)}
-    current_ids = resolve_known_members(session, ids_by_field).values()
-    return {current_id for current_id in current_ids if current_id is not None}
+    current_ids = resolve_known_members(session, ids_by_field)
+    return {record_id: member_id for record_id, member_id in current_ids.items() if member_id}
 
 
-def _add_members(session: Session, activity: Activity, member_ids: set[UUID]) -> Collection[UUID]:
-    """Store these members' attendance, and return the ids of those who had none before."""
-    uncounted_ids = member_ids - published_id_by_member(session, activity).keys()
+def _add_members(
+    session: Session,
+    activity: Activity,
+    present: Mapping[UUID, UUID],
+    counted_ids: Collection[UUID],
+) -> None:
+    """Store the attendance of each record that was named, and has none yet.
+
+    The attendance list shows a merged duplicate's attendance under the remaining record's id. So
+    that id, if already counted, only repeats the list, and gives the remaining record no row.
+    """
     rows = [
-        {"activity_id": activity.id, "member_id": member_id, "recorded_for": member_id}
-        for member_id in uncounted_ids
+        {"activity_id": activity.id, "member_id": member_id, "recorded_for": record_id}
+        for record_id, member_id in present.items()
+        if record_id not in counted_ids
     ]
-    return insert_ignore(session, Attendance, rows, returning="member_id")
+    insert_ignore(session, Attendance, rows, returning="member_id")
 
 
 def _add_prospects(
@@ -188,17 +201,15 @@ def _remove_and_void_prospects(
 
 def _remove_members(
     session: Session, activity: Activity, absent_ids: list[UUID], present_ids: set[UUID]
-) -> Sequence[UUID]:
-    """Delete the absent members' attendance, and return the ids that the caller must void.
+) -> None:
+    """Delete the absent members' attendance.
 
     If Anna was merged into Bo, and a request has Anna as absent and Bo as present, Bo is kept.
     """
     current_ids = set(resolve_member_ids(session, set(absent_ids)).values())
     removed_ids = current_ids - {None} - present_ids  # An erased member resolves to None.
-    published_ids = published_id_by_member(session, activity)
     rows = delete(Attendance).filter_by(activity_id=activity.id)
     session.execute(rows.where(Attendance.member_id.in_(removed_ids)))
-    return [published_ids[member_id] for member_id in published_ids if member_id in removed_ids]
 
 
 def published_id_by_member(session: Session, activity: Activity) -> dict[UUID, UUID]:

@@ -98,7 +98,8 @@ class CompletionBatch:
 
     def event_of(self, completion: Completion) -> CourseCompleted:
         kind = self.courses[completion.course_id].kind
-        return from_attributes(CourseCompleted, completion, completion_id=completion.id, kind=kind)
+        ids = {"completion_id": completion.id, "member_id": completion.owner_id}
+        return from_attributes(CourseCompleted, completion, kind=kind, **ids)
 
     def obligations_affected_by(self, completions: Sequence[Completion]) -> list[Obligation]:
         member_ids = dict.fromkeys(completion.member_id for completion in completions)
@@ -168,6 +169,7 @@ class CompletionBatch:
             unit=unit,
             completed_on=request.completed_on,
             voided_at=None,
+            merged_from=None if request.member_id == member_id else request.member_id,
             is_duplicate=False,
         )
 

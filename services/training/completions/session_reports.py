@@ -66,9 +66,9 @@ def _enrol_own_members(
     `complete_courses` has locked the members and the course session.
     """
     states = member_states(session, [completion.member_id for completion in completions])
-    own_ids = []
+    record_ids = {}
     for completion in completions:
         unit = states[completion.member_id].unit
         if unit is not None and can_access(unit):
-            own_ids.append(completion.member_id)
-    enrol_members(session, course_session, own_ids, states)
+            record_ids[completion.member_id] = completion.owner_id
+    enrol_members(session, course_session, list(record_ids), states, list(record_ids.values()))

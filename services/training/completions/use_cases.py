@@ -6,6 +6,7 @@ if no offer was recorded. And it withdraws the member from the course's later se
 """
 
 from collections.abc import Sequence
+from uuid import UUID, uuid5
 
 from sqlalchemy.orm import Session
 
@@ -18,6 +19,7 @@ from infra.database.changes import track_changes
 from infra.database.idempotent_create import CreateResult
 from infra.events import outbox
 from infra.events.changed_records import announce_changes
+from infra.localisation import clock
 from infra.validation.schema import from_attributes
 from services.training.completions.batch import CompletionBatch, lock_and_load_batch
 from services.training.completions.events import (
@@ -71,16 +73,39 @@ def complete_courses(
             outcomes.append(CreateResult(request.id or new_id(), problem=problem))
 
     new = [outcome.value for outcome in outcomes if outcome.value and outcome.created]
-    if not new:
-        return outcomes
-    if not _insert_all_or_none(session, new):
+    if new and not _insert_all_or_none(session, new):
         # Another transaction has just taken one of the ids. Start again, because refusing that
         # request can change the outcomes of the later ones.
         return complete_courses(session, can_access, requests)
-    outbox.append(session, *map(batch.event_of, new))
-    recompute_obligations(session, batch.obligations_affected_by(new), batch.states)
-    _withdraw_needless_enrolments(session, batch, new)
+    for request, outcome in zip(requests, outcomes, strict=True):
+        if outcome.value:
+            _copy_for_merged_record(session, outcome.value, request.member_id)
+    if new:
+        outbox.append(session, *map(batch.event_of, new))
+        recompute_obligations(session, batch.obligations_affected_by(new), batch.states)
+        _withdraw_needless_enrolments(session, batch, new)
     return outcomes
+
+
+def _copy_for_merged_record(session: Session, completion: Completion, record_id: UUID) -> None:
+    """If a merged duplicate's request repeats another record's completion, store a void copy.
+
+    The copy counts for the duplicate once the merge is undone.
+    """
+    if record_id in (completion.member_id, completion.owner_id):
+        return
+    copy = Completion(
+        id=uuid5(completion.id, str(record_id)),  # A repeated request makes no further copy.
+        member_id=completion.member_id,
+        course_id=completion.course_id,
+        session_id=completion.session_id,
+        unit=completion.unit,
+        completed_on=completion.completed_on,
+        voided_at=clock.now(),
+        merged_from=record_id,
+        is_duplicate=True,
+    )
+    insert_ignore(session, Completion, [copy])
 
 
 def _insert_all_or_none(session: Session, completions: Sequence[Completion]) -> bool:
@@ -106,4 +131,4 @@ def _withdraw_needless_enrolments(
             is_same_year = course_session.last_day.year == completion.completed_on.year
             is_booked = (course_session.id, completion.member_id) in batch.enrolment_states
             if is_same_course and is_same_year and is_booked:
-                withdraw_enrolment(session, course_session, completion.member_id)
+                withdraw_enrolment(session, course_session, completion.owner_id)

@@ -159,7 +159,7 @@ def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> 
         select(Completion).where(Completion.member_id.in_(merged_ids))
     ).all():
         # Remember the first owner, so that undoing the merge can give the completion back.
-        completion.merged_from = completion.merged_from or completion.member_id
+        completion.merged_from = completion.owner_id
         completion.member_id = current_ids[completion.member_id]
     session.flush()
     _void_or_restore_duplicates(session, valid_completions(session, set(current_ids.values())))
@@ -207,7 +207,6 @@ def _publish(session: Session, event_class: type[CompletionEvent], completion: C
         completion,
         completion_id=completion.id,
         kind=get_row(session, Course, completion.course_id).kind,
-        # Even after a merge, name the same member as the completion's first event did.
-        member_id=completion.merged_from or completion.member_id,
+        member_id=completion.owner_id,
     )
     outbox.append(session, event)

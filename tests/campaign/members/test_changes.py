@@ -18,7 +18,7 @@ from services.campaign.member_merges import void_merge
 from services.campaign.members.changes import apply_membership_changes, erase_members
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.members.event_data import MemberJoinedData
-from services.campaign.members.merges import merge_members
+from services.campaign.members.merges import merge_members, undo_merge
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_names
@@ -251,3 +251,29 @@ def test_merged_members_have_one_offer_to_lead_until_the_void(session: Session) 
 
     unmerge(session, ANNA, BO)
     assert topics() == {ANNA: ["skola"], BO: ["arbete"]}
+
+
+@pytest.mark.parametrize(
+    ("before", "while_merged", "expected"),
+    [
+        ([], [BO], {BO}),
+        ([], [ANNA, BO], {ANNA, BO}),
+        ([ANNA], [BO], {ANNA, BO}),
+        ([BO], [ANNA], {BO}),  # The list shows Anna, so sending it again says nothing new.
+    ],
+)
+def test_attendance_returns_to_the_record_that_it_was_sent_for(
+    session: Session, before: list[UUID], while_merged: list[UUID], expected: set[UUID]
+) -> None:
+    activity = make_activity(session, **past_times())
+    attend(session, activity, CILLA, *before)
+    merge_members(session, BO, ANNA)
+    attend(session, activity, *while_merged)
+    assert activity.members == 2
+
+    undo_merge(session, BO, ANNA, revision=1)
+
+    assert attendee_ids(session) == {CILLA, *expected}
+    assert activity.members == 1 + len(expected)
+    names = published_names(session)
+    assert names.count("activity_attended") - names.count("attendance_voided") == activity.members

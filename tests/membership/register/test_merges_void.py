@@ -4,7 +4,7 @@ from datetime import date, timedelta
 from uuid import UUID
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
@@ -20,6 +20,11 @@ from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.departure_undo import void_rejoin
+from services.membership.register.fee_system.changes import (
+    UnsentChange,
+    blind_index_of,
+    read_replaced,
+)
 from services.membership.register.merging.merge_undo import void_merge
 from services.membership.register.merging.merges import merge_members
 from services.membership.register.merging.snapshots import (
@@ -394,3 +399,36 @@ def test_merged_members_have_one_first_role_until_the_undo(
 
     void(database, vault, anna)
     assert is_first(later)
+
+
+@pytest.mark.parametrize("is_listed", [False, True])
+def test_lent_value_stays_outdated_only_if_the_fee_system_was_sent_it(
+    database: Database, vault: Vault, is_listed: bool
+) -> None:
+    anna = seed_member(database, vault, member_number="1")
+    bo = seed_member(database, vault, name="Bo Berg", member_number="2", city="Lund")
+    merge(database, vault, bo, anna)
+    with database.transaction() as session:
+        if is_listed:
+            session.execute(update(UnsentChange).values(status="sent"))
+        update_member(session, get_row(session, Member, anna), MemberPatch(city="Ystad"), vault)
+
+    void(database, vault, bo)
+
+    cities = [None, "Lund"] if is_listed else [None]
+    expected = {blind_index_of(vault, anna, "city", city) for city in cities}
+    with database.read_only() as session:
+        assert read_replaced(session, [anna])[anna]["city"] == expected
+
+
+def test_record_that_borrowed_a_member_number_has_nothing_to_send_after_the_undo(
+    database: Database, vault: Vault
+) -> None:
+    anna = seed_member(database, vault, email=None)
+    bo = seed_member(database, vault, name="Bo Berg", member_number="2", email="bo@example.se")
+    merge(database, vault, bo, anna)
+
+    void(database, vault, bo)
+
+    with database.read_only() as session:
+        assert read_replaced(session, [anna, bo]) == {}

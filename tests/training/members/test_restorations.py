@@ -10,8 +10,11 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
+from services.training.completions.schemas import CompletionRequest
+from services.training.completions.use_cases import complete_course
 from services.training.completions.voiding import void_completion
 from services.training.courses.models import CourseSession
+from services.training.members.restorations import list_not_restored
 from services.training.obligations.records import valid_completions
 from tests.training import factories as make
 from tests.training.factories import NOW, deliver, merged
@@ -132,3 +135,43 @@ def test_undoing_a_merge_into_a_former_member_restores_the_seat(
     unmerge(session, ANNA, BO)
 
     assert make.enrolment_states(session, coming) == {ANNA: "enrolled"}
+
+
+@pytest.mark.parametrize("kept_has_completed", [False, True])
+def test_completion_under_a_merged_id_returns_with_that_record(
+    session: Session, held: CourseSession, kept_has_completed: bool
+) -> None:
+    kept = [ANNA] if kept_has_completed else []
+    for member_id in kept:
+        make.record_completion(session, held, member_id, YESTERDAY)
+    deliver(session, [merged(BO, ANNA)])
+    for _ in range(2):
+        request = CompletionRequest(member_id=BO, completed_on=YESTERDAY)
+        complete_course(session, lambda _: True, held, request)
+    assert holders(session) == [ANNA]
+
+    unmerge(session, BO, ANNA)
+
+    assert set(holders(session)) == {*kept, BO}
+    assert published_counts(session) == dict.fromkeys([*kept, BO], 1)
+
+
+@pytest.mark.parametrize("action", ["merge", "departure"])
+def test_undo_names_only_the_seat_that_the_action_took(
+    session: Session, tree: Tree, action: str
+) -> None:
+    make.join(session, ANNA, BO, CILLA)
+    course = make.course(session, tree)
+    seated, queued = (make.plan(session, tree, course, capacity=2) for _ in range(2))
+    make.enrol(session, seated, ANNA, BO, CILLA)
+    make.enrol(session, queued, ANNA, CILLA, BO)
+
+    if action == "merge":
+        deliver(session, [merged(BO, ANNA)])
+        unmerge(session, BO, ANNA)
+    else:
+        deliver(session, [make.left(TODAY, BO)])
+        deliver(session, [make.revised(make.joined(YESTERDAY, BO))])
+
+    assert make.enrolment_states(session, queued)[BO] == "waiting"
+    assert [entry.about_id for entry in list_not_restored(session, [BO])] == [seated.id]

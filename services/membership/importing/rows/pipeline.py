@@ -65,7 +65,7 @@ def _store_payments(run: Run, rows: list[WorkingRow], paid_days: dict[UUID, date
         for row in rows
         if (day := paid_days.get(row.member.id)) and day <= (row.member.paid_until or date.min)
     }
-    store_own_payments(run.session, run.vault, payments)
+    store_own_payments(run.session, run.vault, payments, is_imported=True)
 
 
 def _reject_repeats(run: Run, rows: list[WorkingRow]) -> None:

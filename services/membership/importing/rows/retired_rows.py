@@ -63,7 +63,9 @@ def _record_payment(run: Run, row: WorkingRow, remaining: Member) -> None:
     if not row.values.paid_until:
         return
     was_confirmed = remaining.confirmed_at is not None
-    if record_retired_payment(run.session, run.vault, row.member, remaining, paid_until):
+    if record_retired_payment(
+        run.session, run.vault, row.member, remaining, paid_until, is_imported=True
+    ):
         row.note_changes("paid_until")
     if run.is_fees_only and remaining.confirmed_at and not was_confirmed:
         record(run.session, "member_confirmed", remaining.unit, [remaining.id])

@@ -29,7 +29,13 @@ from services.membership.register.merging.snapshots import (
 
 
 def record_retired_payment(
-    session: Session, vault: Vault, duplicate: Member, remaining: Member, paid_until: date
+    session: Session,
+    vault: Vault,
+    duplicate: Member,
+    remaining: Member,
+    paid_until: date,
+    *,
+    is_imported: bool = False,
 ) -> bool:
     """Credit the locked remaining record with a payment under a merged duplicate's id or number.
 
@@ -40,17 +46,23 @@ def record_retired_payment(
     has_changed = remaining.paid_until != paid_before
     for merge in _merges_that_hold(session, duplicate):
         is_duplicate = _has_record(session, merge.id, duplicate)
-        has_changed |= _store_payment(vault, merge, paid_until, is_duplicate=is_duplicate)
+        has_changed |= _store_payment(
+            vault, merge, paid_until, is_duplicate=is_duplicate, is_imported=is_imported
+        )
     return has_changed
 
 
-def store_own_payments(session: Session, vault: Vault, payments: Mapping[UUID, date]) -> None:
+def store_own_payments(
+    session: Session, vault: Vault, payments: Mapping[UUID, date], *, is_imported: bool = False
+) -> None:
     """Note what unmerged records have paid for. Most have no duplicate, and need no note."""
     if not payments:
         return
     query = select(MergeDetails).where(among_condition(session, MergeDetails.into_id, payments))
     for merge in session.scalars(query.order_by(MergeDetails.id).with_for_update()).all():
-        _store_payment(vault, merge, payments[merge.into_id], is_duplicate=False)
+        _store_payment(
+            vault, merge, payments[merge.into_id], is_duplicate=False, is_imported=is_imported
+        )
 
 
 def store_lowered_fee(session: Session, vault: Vault, member: Member) -> None:
@@ -97,14 +109,17 @@ def _has_record(session: Session, member_id: UUID, record: Member) -> bool:
 
 
 def _store_payment(
-    vault: Vault, merge: MergeDetails, paid_until: date, *, is_duplicate: bool
+    vault: Vault, merge: MergeDetails, paid_until: date, *, is_duplicate: bool, is_imported: bool
 ) -> bool:
     """Add the payment to one side of the merge. Return False if that side already had it."""
     snapshot = vault.decrypt_as(MergeSnapshot, merge.details)
     own: MemberSnapshot = snapshot["duplicate" if is_duplicate else "target"]
     day = str(paid_until)
-    if day <= (own["columns"]["paid_until"] or ""):
+    replaced = own["columns"]["paid_until"] or ""
+    if day <= replaced:
         return False
+    if not is_imported:
+        own.setdefault("replaced_fees", []).append(replaced)
     own["columns"]["paid_until"] = day
     if "payments" in own:
         own["payments"][day] = str(clock.today())

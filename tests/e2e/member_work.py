@@ -109,6 +109,7 @@ class Party:
 
     def appoint(self, member: str) -> list[Request]:
         title = self.chance.choice(("Ledamot", "Ersättare", "Nämndeman"))
+        title += f" {self.members.index(member) + 1}"  # Two holders of one office cannot be merged.
         office = {"role": "elected_office", "sphere": "public", "title": title}
         role = self.chance.choice((office, office, {"role": "treasurer"}))
         about = {"id": self.new_id(), "member_id": member, "unit": BRANCHES[0]}

@@ -36,6 +36,13 @@ def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
         upsert_all(session, OfficerName, [row], overwrite=["kept_until"])
 
 
+def forget_unchanged_name(session: Session, vault: Vault, member: Member) -> None:
+    """Delete the saved name if the member has that name again."""
+    kept = session.get(OfficerName, member.id)
+    if kept and vault.decrypt(kept.name)["name"] == vault.decrypt(member.personal)["name"]:
+        session.delete(kept)
+
+
 def erase_officer_names(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(OfficerName).where(OfficerName.id.in_(member_ids)))
 

@@ -98,8 +98,13 @@ class CompletionBatch:
 
     def event_of(self, completion: Completion) -> CourseCompleted:
         kind = self.courses[completion.course_id].kind
-        ids = {"completion_id": completion.id, "member_id": completion.owner_id}
-        return from_attributes(CourseCompleted, completion, kind=kind, **ids)
+        return from_attributes(
+            CourseCompleted,
+            completion,
+            completion_id=completion.id,
+            kind=kind,
+            member_id=completion.owner_id,
+        )
 
     def obligations_affected_by(self, completions: Sequence[Completion]) -> list[Obligation]:
         member_ids = dict.fromkeys(completion.member_id for completion in completions)

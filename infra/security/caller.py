@@ -20,20 +20,24 @@ CONFIRMATION_PERIOD = timedelta(minutes=5)
 class LinkSession:
     """The session of a volunteer's phone that has opened a link for reporting door-knocking.
 
-    `until` is the time when the link expires.
+    `until` is the time when the link expires. `campaign_id` is the campaign of its canvass.
     """
 
     id: UUID
     opened_at: datetime
     until: datetime
+    campaign_id: UUID | None = None
 
     def as_claim(self) -> dict[str, str]:
-        return {name: str(value) for name, value in asdict(self).items()}
+        return {name: str(value) for name, value in asdict(self).items() if value is not None}
 
     @classmethod
     def from_claim(cls, claim: Any) -> "LinkSession":
         opened_at, until = (datetime.fromisoformat(claim[name]) for name in ("opened_at", "until"))
-        return cls(UUID(str(claim["id"])), opened_at.astimezone(UTC), until.astimezone(UTC))
+        campaign_id = UUID(str(claim["campaign_id"])) if "campaign_id" in claim else None
+        return cls(
+            UUID(str(claim["id"])), opened_at.astimezone(UTC), until.astimezone(UTC), campaign_id
+        )
 
 
 @dataclass(frozen=True, slots=True)

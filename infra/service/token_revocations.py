@@ -4,6 +4,9 @@ An access token is valid until it expires, so the access service publishes an ev
 must lose access sooner, for example because their role has ended. A service with the feature mixin
 `TokenRevocations` stores whose tokens were revoked and when, and refuses those issued earlier. Once
 all such tokens have expired, the record is no longer needed.
+
+A volunteer's phone may be closing its page, and then cannot renew its token. Its revoked token is
+therefore refused only where a route calls `check_phone_token`, and can still deliver reports.
 """
 
 from collections.abc import Iterable, Sequence
@@ -28,13 +31,16 @@ from infra.validation.fields import UnitCode
 MAX_TOKEN_USE = timedelta(minutes=2)
 """How long a revoked access token could still be in use: its lifetime plus one request."""
 
+MAX_PHONE_TOKEN_USE = timedelta(minutes=12)
+"""The same for the token of a volunteer's phone, which has the longest lifetime."""
+
 
 class TokenRevocation(Base):
     """A record that a person's or a system's access tokens issued before a time are revoked."""
 
     __tablename__ = "token_revocation"
 
-    # A hash of the tokens' subject, which is a member's id or a connection's name.
+    # A hash of the tokens' subject, which names a member, a connection or a phone.
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     issued_before: Mapped[datetime] = mapped_column(UtcDateTime, primary_key=True)
 
@@ -104,21 +110,51 @@ def check_may_create_link_token(session: Session, caller: Caller) -> None:
         _check_token(session, caller)
 
 
+def revoke_phone_tokens(session: Session, subjects: Iterable[str]) -> None:
+    """Make `check_phone_token` refuse these phones' present tokens. Call it before other locks."""
+    now = clock.now()
+    keys = {_phone_key(subject) for subject in subjects}
+    _store(session, [(key, now) for key in keys])
+    # Keep one record for each phone, so that repeating a request adds nothing.
+    digests = [digest(key) for key in keys]
+    of_phones = delete(TokenRevocation).where(TokenRevocation.digest.in_(digests))
+    session.execute(of_phones.where(TokenRevocation.issued_before < now))
+
+
+def check_phone_token(session: Session, caller: Caller) -> None:
+    """Raise Unauthorized if the phone's token has been revoked. Call it before other locks.
+
+    Its lock makes a revocation wait for the commit, and so see what this transaction has written.
+    """
+    advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS, shared=True)
+    if _is_revoked(session, _phone_key(caller.subject), caller.issued):
+        raise Unauthorized("The phone's access may have ended. Use a new token.")
+
+
+def _phone_key(subject: str) -> str:
+    # The prefix keeps a request that names a member as a phone from revoking the member's tokens.
+    return f"phone {subject}"
+
+
 def _store(session: Session, revocations: Iterable[tuple[str, datetime]]) -> None:
     """Store revocations, given as (the tokens' subject, time), and delete outdated ones."""
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
-    outdated_condition = TokenRevocation.issued_before < clock.now() - MAX_TOKEN_USE
+    outdated_condition = TokenRevocation.issued_before < clock.now() - MAX_PHONE_TOKEN_USE
     session.execute(delete(TokenRevocation).where(outdated_condition))
     for subject, revoked_at in revocations:
         session.merge(TokenRevocation(digest=digest(subject), issued_before=revoked_at))
 
 
-def _check_token(session: Session, caller: Caller) -> None:
+def _is_revoked(session: Session, subject: str, issued: float) -> bool:
     revoked_condition = exists().where(
-        TokenRevocation.digest == digest(caller.subject),
-        TokenRevocation.issued_before > datetime.fromtimestamp(caller.issued, UTC),
+        TokenRevocation.digest == digest(subject),
+        TokenRevocation.issued_before > datetime.fromtimestamp(issued, UTC),
     )
-    if session.scalar(select(revoked_condition)):
+    return bool(session.scalar(select(revoked_condition)))
+
+
+def _check_token(session: Session, caller: Caller) -> None:
+    if _is_revoked(session, caller.subject, caller.issued):
         if caller.person is None:
             raise Unauthorized("The connection's tokens were revoked. Ask for a new token.")
         raise Unauthorized("Your session or one of your roles has ended. Use a new token.")

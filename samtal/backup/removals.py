@@ -19,7 +19,7 @@ those, we save what still exists, and afterwards remove whatever else the backup
 import os
 from contextlib import suppress
 from datetime import datetime
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 from uuid import UUID
 
 import click
@@ -83,6 +83,9 @@ class Removals(TypedDict):
     choices: opt_outs.Saved | None
     """What people had turned off in the mail service, or None if its data was unreadable."""
 
+    ended_links: NotRequired[dict[str, str]]
+    """The end of each canvass link that had ended but was not revoked, by id."""
+
     # What still existed.
     signatures: list[str]
     """The ids of the petitions' remaining signatures."""
@@ -115,6 +118,8 @@ def _read(settings: Config) -> Removals:
         valid_ids = session.scalars(
             select(Passkey.id).union(select(CanvassLink.id).where(valid_link_condition()))
         ).all()
+        ended = select(CanvassLink).filter_by(revoked_at=None).where(~valid_link_condition())
+        ended_links = {str(link.id): link.until.isoformat() for link in session.scalars(ended)}
         fingerprints = connections.read(session)
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
     # A prospect who joined loses the link to the member when that member is erased.
@@ -143,6 +148,7 @@ def _read(settings: Config) -> Removals:
             ],
             pictures=_list_pictures(settings),
             valid_keys=[str(key_id) for key_id in valid_ids],
+            ended_links=ended_links,
             connections=fingerprints,
             recorded_opt_outs=opt_outs.read_recorded(settings),
             choices=opt_outs.read_choices(settings),

@@ -89,7 +89,8 @@ def _repeat_revocations(
     """Return how many passkeys and links were revoked, and what connections were suspended."""
     known_until = latest_known_backup(removals)
     with open_database(settings, "access") as database, database.transaction() as session:
-        revoked = _revoke_passkeys_and_links(
+        revoked = _end_links(session, removals.get("ended_links", {}))
+        revoked += _revoke_passkeys_and_links(
             session, parse_ids(removals["valid_keys"]), known_until
         )
         # A connection or webhook whose secret differs from the backup's is suspended.
@@ -97,6 +98,19 @@ def _repeat_revocations(
             session, removals["connections"], knows_backup=taken_at <= known_until
         )
     return revoked, suspended
+
+
+def _end_links(session: Session, ends_by_id: dict[str, str]) -> int:
+    """End again the links that were ended early, and return how many.
+
+    Revoking them would lose the reports that their phones have not sent.
+    """
+    valid = session.scalars(select(CanvassLink).where(valid_link_condition()))
+    ended = [link for link in valid if str(link.id) in ends_by_id]
+    for link in ended:
+        link.until = datetime.fromisoformat(ends_by_id[str(link.id)])
+    session.flush()
+    return len(ended)
 
 
 def _revoke_passkeys_and_links(session: Session, valid: set[UUID], known_until: datetime) -> int:

@@ -24,6 +24,7 @@ FROM_ANY_UNIT = {
     "GET /activities/open",
     "GET /areas/held",
     "GET /board-answers/latest",
+    "GET /canvass-campaign",
     "GET /activities/{activity_id}",
     "GET /goals",
     "GET /commitments/open",

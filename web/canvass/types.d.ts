@@ -109,5 +109,6 @@ export type State = {
   session: Session | null;
   log: Partial<Log>;
   organisation: Access["OrganisationResponse"];
+  campaign: Campaign["CanvassCampaignResponse"]["campaign"];
   board_answer: Campaign["LatestBoardAnswerResponse"]["latest"];
 };

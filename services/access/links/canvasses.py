@@ -36,7 +36,8 @@ class CanvassLink(Replayable):
 
     Only the hash of the link's token is stored. `devices` is the maximum number of devices, and
     `opened` counts those that have used the link. `activity_id` gives volunteers access to that
-    activity's areas. `creator` is the subject of the token that created the link.
+    activity's areas, and `campaign_id` is the campaign for which their reports count. `creator` is
+    the subject of the token that created the link. From `closed_at`, it admits no new devices.
     """
 
     __tablename__ = "canvass_link"
@@ -51,16 +52,18 @@ class CanvassLink(Replayable):
     revoked_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     label: Mapped[str | None] = mapped_column(String(100))
     activity_id: Mapped[UUID | None]
+    campaign_id: Mapped[UUID | None]
+    closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     creator: Mapped[str | None] = mapped_column(String(64))
 
     @property
     def state(self) -> str:
-        """The link's state: `open`, `used` (device limit reached), `ended` or `revoked`."""
+        """The link's state: `open`, `used` (admits no new devices), `ended` or `revoked`."""
         if self.revoked_at is not None:
             return "revoked"
         if self.until <= clock.now():
             return "ended"
-        return "open" if self.opened < self.devices else "used"
+        return "open" if self.opened < self.devices and self.closed_at is None else "used"
 
     def check_valid(self) -> None:
         """Raise Conflict if the link has expired or been revoked."""
@@ -82,7 +85,8 @@ class CanvassLinkRequest:
     """A request for a link with which volunteers report in a unit, for at most 90 days.
 
     `activity_id` gives volunteers access to that activity's areas. `label` is a note for the people
-    who manage links.
+    who manage links. The volunteers' reports count for the campaign `campaign_id`, if it includes
+    the unit and is running on their day.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -91,6 +95,7 @@ class CanvassLinkRequest:
     devices: Annotated[int, StrictInt(1, MAX_DEVICES)] = 1
     label: Annotated[str | None, Label()] = None
     activity_id: UUID | None = None
+    campaign_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -186,7 +191,9 @@ def create_link(
 
 
 def end_canvass(session: Session, link: CanvassLink) -> list[CanvassLink]:
-    """Revoke the links of the canvass that `link` belongs to, and return them.
+    """Expire the links of the canvass that `link` belongs to, and return them.
+
+    As after the planned end, their phones can still send the reports that they have made.
 
     A canvass is the unit's links for several phones that are valid at the same time. If `link` has
     ended, a link that was created afterwards belongs to the next canvass, and is left alone. So a
@@ -198,13 +205,13 @@ def end_canvass(session: Session, link: CanvassLink) -> list[CanvassLink]:
         CanvassLink.unit == link.unit,
         (CanvassLink.devices > 1) | (CanvassLink.id == link.id),
         CanvassLink.created_at <= ended_at,
-        CanvassLink.until > ended_at,
+        CanvassLink.until >= ended_at,
         CanvassLink.revoked_at.is_(None) | (CanvassLink.revoked_at >= ended_at),
     )
     locking = query.order_by(CanvassLink.id).with_for_update()
     links = list(session.scalars(locking.execution_options(populate_existing=True)))
     for ended_link in links:
-        ended_link.revoked_at = ended_link.revoked_at or now
+        ended_link.until = min(ended_link.until, now)
     return links
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import and_, case, func, select, update
+from sqlalchemy import ColumnElement, and_, case, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page_of_rows
@@ -19,7 +19,7 @@ from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.access.links.canvasses import CanvassLink
+from services.access.links.canvasses import CanvassLink, valid_link_condition
 from services.access.links.phones import (
     LATE_REPORT_PERIOD,
     DeviceSession,
@@ -56,11 +56,16 @@ class EndedCanvass:
 
 
 def list_phones(session: Session, links: list[CanvassLink]) -> list[str]:
-    """Return the subjects of the phones that opened these links, except withdrawn phones."""
-    query = select(DeviceSession.subject).where(
-        DeviceSession.link_id.in_([link.id for link in links]), DeviceSession.revoked_at.is_(None)
+    """Return the subjects of the phones that had access through these ended links.
+
+    A phone that has joined the unit's next canvass is left out, so that it keeps its new area.
+    """
+    phones = select(DeviceSession.subject).where(DeviceSession.revoked_at.is_(None))
+    still_canvassing = phones.join(CanvassLink, CanvassLink.id == DeviceSession.link_id).where(
+        CanvassLink.unit.in_({link.unit for link in links}), valid_link_condition()
     )
-    return sorted(session.scalars(query.distinct()))
+    of_links = phones.where(DeviceSession.link_id.in_([link.id for link in links]))
+    return sorted(session.scalars(of_links.except_(still_canvassing)))
 
 
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
@@ -97,17 +102,40 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
 
 
 def revoke_device(session: Session, device: DeviceSession, link: CanvassLink) -> None:
-    """Revoke a device's access.
+    """Withdraw the phone that has this session. Do not lock its link first.
 
-    Browsers that share the device's session through a code are signed out too.
-
-    The link that the device signed in with stops accepting new devices. Otherwise the user could
-    sign in again with a new device id.
+    If the session is revoked already, nothing changes, so the phone keeps what it has got since.
     """
-    same_phone_condition = and_(
-        DeviceSession.link_id == link.id, DeviceSession.subject == device.subject
+    if device.revoked_at is None and link.revoked_at is None:
+        _withdraw_phones(session, link, DeviceSession.subject == device.subject)
+
+
+def revoke_link(session: Session, link: CanvassLink) -> None:
+    """Revoke a link, and withdraw the phones that have access through it. Do not lock it first."""
+    if link.revoked_at is None:
+        has_access_condition = and_(
+            DeviceSession.link_id == link.id, DeviceSession.revoked_at.is_(None)
+        )
+        _withdraw_phones(session, link, has_access_condition)
+        link.revoked_at = link.revoked_at or clock.now()
+
+
+def _withdraw_phones(session: Session, link: CanvassLink, condition: ColumnElement[bool]) -> None:
+    """Revoke every session, on any link, of the phones that have a session meeting `condition`.
+
+    That includes the browsers that are paired with them. Their links stop admitting new devices,
+    because whoever has a phone could otherwise open the same link with a new device id.
+    """
+    subjects = select(DeviceSession.subject).where(condition).correlate(None)
+    # A browser has two subjects if it had opened a link of its own before it was paired.
+    browsers = select(DeviceSession.device_id).where(DeviceSession.subject.in_(subjects))
+    of_phones_condition = and_(
+        DeviceSession.device_id.in_(browsers.correlate(None)), DeviceSession.revoked_at.is_(None)
     )
-    browsers = update(DeviceSession).where(same_phone_condition, DeviceSession.revoked_at.is_(None))
-    session.execute(browsers.values(revoked_at=clock.now()))
-    # Lower the link's limit on devices to the number that have opened it. A limit is at least 1.
-    link.devices = max(link.opened, 1)
+    link_ids = select(DeviceSession.link_id).where(of_phones_condition)
+    links = select(CanvassLink).where(CanvassLink.id.in_(link_ids) | (CanvassLink.id == link.id))
+    locking = links.order_by(CanvassLink.id).with_for_update()
+    now = clock.now()
+    for opened_link in session.scalars(locking.execution_options(populate_existing=True)).all():
+        opened_link.closed_at = opened_link.closed_at or now
+    session.execute(update(DeviceSession).where(of_phones_condition).values(revoked_at=now))

@@ -100,11 +100,11 @@ class LinkEntrypoints(AccessBase):
         change_log_retention="short",
     )
     def revoke_canvass_link(
-        self, session: Session, link: CanvassLink, body: EmptyRequest
+        self, session: Session, link: Annotated[CanvassLink, UNLOCKED], body: EmptyRequest
     ) -> canvasses.CanvassLinkResponse:
-        """Revoke a volunteers' sign-in link, and sign out the devices that used it."""
+        """Revoke a volunteers' sign-in link, and all access of the phones that used it."""
         check_caller(session, self.caller)
-        link.revoked_at = link.revoked_at or clock.now()
+        device_list.revoke_link(session, link)
         return from_attributes(canvasses.CanvassLinkResponse, link, token=None)
 
     @http(
@@ -117,7 +117,7 @@ class LinkEntrypoints(AccessBase):
     def end_canvass(
         self, session: Session, link: Annotated[CanvassLink, UNLOCKED], body: EmptyRequest
     ) -> device_list.EndedCanvass:
-        """End the canvass that a link belongs to, by revoking each of its links."""
+        """End the canvass that a link belongs to. Its phones can report for seven more days."""
         # The link is locked together with the canvass's other links, in the order of their ids.
         check_caller(session, self.caller)
         ended_links = canvasses.end_canvass(session, link)
@@ -216,7 +216,7 @@ class LinkEntrypoints(AccessBase):
             VOLUNTEER_SCOPE,
             link.unit,
             TOKEN_SECONDS,
-            session=LinkSession(device.id, device.opened_at, link.until),
+            session=LinkSession(device.id, device.opened_at, link.until, link.campaign_id),
         )
         return phones.TokenResponse(**vars(about), token=token, now=now, ended=ended)
 
@@ -262,14 +262,14 @@ class LinkEntrypoints(AccessBase):
     def revoke_session(
         self, session: Session, session_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
-        """Revoke the access of a volunteer's device, and of any browsers paired with it."""
+        """Revoke a volunteer's phone and the browsers paired with it, in all their canvasses."""
         check_caller(session, self.caller)
         query = select(DeviceSession).where(DeviceSession.id == session_id)
         device = session.scalar(query)
         if device is None:
             raise NotFound("There is no such session.")
         # This checks that the link's unit is within the caller's.
-        link = self.get_reachable(session, CanvassLink, device.link_id, lock=True)
+        link = self.get_reachable(session, CanvassLink, device.link_id)
         device_list.revoke_device(session, device, link)
         return body
 

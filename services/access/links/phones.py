@@ -66,6 +66,7 @@ class SessionResponse:
     until: datetime
     subject: str
     activity_id: UUID | None
+    campaign_id: UUID | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -182,6 +183,7 @@ def describe_session(tree: Tree, device: DeviceSession, link: CanvassLink) -> Se
         until=link.until,
         subject=device.subject,
         activity_id=link.activity_id,
+        campaign_id=link.campaign_id,
     )
 
 

@@ -31,7 +31,7 @@ from services.campaign.campaigns.campaigns import Campaign
 def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResponse]:
     """Return the areas of a unit and its descendants, oldest first."""
     statement = select(Area).where(subtree_condition(Area.unit, tree, query.unit))
-    statement = statement.where(*equality_filters(Area, query, "district"))
+    statement = statement.where(*equality_filters(Area, query, "district", "campaign_id"))
     if query.status is not None:
         statement = statement.where(area_status(clock.now()) == query.status)
     areas = page(session, statement, (Area.created_at, Area.id), query, ascending=True)

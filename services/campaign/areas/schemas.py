@@ -298,6 +298,8 @@ class AreaWithRoundsResponse(AreaResponse):
 class AreasQuery(UnitPageQuery):
     status: Annotated[str | None, ChoiceField(*STATUSES)] = None
     district: DistrictCode | None = None
+    campaign_id: UUID | None = None
+    """Only the areas that are chosen for this campaign."""
 
 
 @dataclass(frozen=True, kw_only=True)

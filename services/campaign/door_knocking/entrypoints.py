@@ -20,9 +20,10 @@ from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
+from infra.service.token_revocations import revoke_phone_tokens
 from infra.transport.http import MAX_BODY, batch
 from infra.transport.http.batch import Batch, BatchItems
-from infra.validation.schema import EmptyRequest
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.schemas import AreaAssignmentResponse
@@ -38,6 +39,10 @@ from services.campaign.door_knocking import (
     withdrawn_phones,
 )
 from services.campaign.door_knocking.area_limits import check_hand_out
+from services.campaign.door_knocking.canvass_campaigns import (
+    CanvassCampaignResponse,
+    campaign_of_canvass,
+)
 from services.campaign.door_knocking.hand_outs import (
     HandOutRequest,
     TakeBackRequest,
@@ -80,6 +85,14 @@ class DoorKnockingEntrypoints(Service):
         assignee = query.assignee or self.caller.subject
         return Page(held_areas.list_held_areas(session, tree, self.caller.unit, assignee), None)
 
+    @http("GET", "/canvass-campaign", "campaign:report")
+    def get_canvass_campaign(self, session: Session, tree: Tree) -> CanvassCampaignResponse:
+        """Show the campaign of a volunteer's canvass, with its text for the phone."""
+        campaign = campaign_of_canvass(session, tree, self.caller, clock.today())
+        return CanvassCampaignResponse(
+            campaign=from_attributes(held_areas.HeldCampaign, campaign) if campaign else None
+        )
+
     @http(
         "POST",
         "/areas/hand-out",
@@ -96,14 +109,16 @@ class DoorKnockingEntrypoints(Service):
         check_hand_out(session, self.caller, body)
         # The assignee may be a member, who must not leave or be merged until this has committed.
         lock_merges(session)
+        campaign = campaign_of_canvass(session, tree, self.caller, clock.today())
+        campaign_id = campaign.id if campaign else None
         if body.unit is not None:
-            return hand_outs.hand_out_area_of_unit(session, tree, body.unit, body)
+            return hand_outs.hand_out_area_of_unit(session, tree, body.unit, body, campaign_id)
         activity = session.get(Activity, body.activity_id)
         # A board meeting is confidential, so the error must not reveal that it exists.
         if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
         self.caller.require_access(tree, activity.unit)
-        return hand_outs.hand_out_area_of_activity(session, tree, activity, body)
+        return hand_outs.hand_out_area_of_activity(session, tree, activity, body, campaign_id)
 
     @http(
         "POST",
@@ -114,7 +129,12 @@ class DoorKnockingEntrypoints(Service):
         change_log_retention="short",
     )
     def take_back_areas(self, session: Session, tree: Tree, body: TakeBackRequest) -> EmptyRequest:
-        """Release all areas that some volunteers have, as when their canvass ends."""
+        """Release all areas that some volunteers have, as when their canvass ends.
+
+        A phone among them gets another area only with a new token, which says if its access has
+        ended.
+        """
+        revoke_phone_tokens(session, body.assignees)
         hand_outs.take_back_areas(session, tree, body.unit, body.assignees)
         return EmptyRequest()
 
@@ -140,6 +160,7 @@ class DoorKnockingEntrypoints(Service):
         self, session: Session, tree: Tree, body: withdrawn_phones.ClearUpRequest
     ) -> schemas.DeviceVoidResponse:
         """Void the reports of withdrawn phones, free their areas, or both."""
+        revoke_phone_tokens(session, [phone.subject for phone in body.phones])
         return withdrawn_phones.clear_up(session, tree, body)
 
     @http(

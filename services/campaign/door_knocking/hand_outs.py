@@ -56,18 +56,31 @@ class TakeBackRequest:
 
 
 def hand_out_area_of_unit(
-    session: Session, tree: Tree, unit: str, request: HandOutRequest
+    session: Session,
+    tree: Tree,
+    unit: str,
+    request: HandOutRequest,
+    campaign_id: UUID | None = None,
 ) -> Created[AreaAssignment]:
+    """Assign one of the unit's areas. If it has chosen some for the campaign, one of those."""
     lock_unit(session, unit)
     if stored := _find_replayed(session, request):
         return Created(stored, is_new=False)
     check_assignment(tree, unit, request.assigned_at, request.until)
-    area = _lock_next_area(session, Area.unit == unit, request)
-    return assign_area(session, tree, area, request)
+    eligible_condition = Area.unit == unit
+    chosen_condition = eligible_condition & (Area.campaign_id == campaign_id)
+    if campaign_id is not None and session.scalar(select(exists().where(chosen_condition))):
+        eligible_condition = chosen_condition
+    area = _lock_next_area(session, eligible_condition, request)
+    return assign_area(session, tree, area, request, campaign_id=campaign_id)
 
 
 def hand_out_area_of_activity(
-    session: Session, tree: Tree, activity: Activity, request: HandOutRequest
+    session: Session,
+    tree: Tree,
+    activity: Activity,
+    request: HandOutRequest,
+    campaign_id: UUID | None = None,
 ) -> Created[AreaAssignment]:
     lock_unit(session, activity.unit)
     if stored := _find_replayed(session, request):
@@ -79,8 +92,9 @@ def hand_out_area_of_activity(
     check_assignment(tree, activity.unit, request.assigned_at, request.until)
     activity_areas_condition = Area.id.in_([UUID(area_id) for area_id in activity.areas])
     area = _lock_next_area(session, activity_areas_condition, request)
+    campaign_id = campaign_id or activity.campaign_id
     return assign_area(
-        session, tree, area, request, activity_id=activity.id, campaign_id=activity.campaign_id
+        session, tree, area, request, activity_id=activity.id, campaign_id=campaign_id
     )
 
 

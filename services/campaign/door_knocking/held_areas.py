@@ -34,7 +34,7 @@ No volunteer visits this many doors in one canvass.
 
 @dataclass(frozen=True, kw_only=True)
 class HeldCampaign:
-    """The campaign of an assigned area. `text` is shown to the door-knocking volunteers."""
+    """The campaign of an area or a canvass. `text` is shown to the door-knocking volunteers."""
 
     id: UUID
     name: str

@@ -52,6 +52,7 @@ from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.topic_counts import uncount_topics
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.door_knocking import void
+from services.campaign.door_knocking.canvass_campaigns import with_canvass_campaign
 from services.campaign.door_knocking.device_void import VoidedDay, is_withdrawn, list_voided_days
 from services.campaign.door_knocking.door_conversations import VISIT_SEED
 from services.campaign.door_knocking.limits import DailyLimits
@@ -251,6 +252,7 @@ class PhoneQueue:
             topics=report.topics,
             logged_by=self._caller.subject,
         )
+        request = with_canvass_campaign(session, tree, self._caller, request)
         limits = DailyLimits.lock(session, self._caller, Conversation, [request])
         check_limits = limits.check_and_count_conversations
         [result] = log_conversations(session, tree, [request], check_limits=check_limits)

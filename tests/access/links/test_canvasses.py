@@ -115,7 +115,7 @@ def test_phones_are_limited_per_canvass_and_per_member(embedded: System, new_lin
     ok(member.join_canvass(small))
 
 
-def test_ending_a_canvass_revokes_its_links_and_spares_the_next_canvass(
+def test_ending_a_canvass_expires_its_links_and_spares_the_next_canvass(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     first, second = (new_link(unit="0763", devices=5) for _ in range(2))
@@ -131,4 +131,90 @@ def test_ending_a_canvass_revokes_its_links_and_spares_the_next_canvass(
     assert ended == repeated == {"phones": [subject]}
     links = (first, second, for_one_phone, of_neighbour, of_next_canvass)
     states = [Device(embedded).preview(link["token"]).json()["state"] for link in links]
-    assert states == ["revoked", "revoked", "open", "open", "open"]
+    assert states == ["ended", "ended", "open", "open", "open"]
+
+
+def test_phone_keeps_its_token_for_late_reports_when_the_canvass_is_ended(
+    embedded: System, device: Device, new_link: NewLink
+) -> None:
+    link = new_link(unit="0765", devices=5)
+    ok(device.open(link["token"]))
+
+    ok(embedded.call("POST", "access", f"/canvass-links/{link['id']}/end-canvass", {}))
+
+    session = device.token()
+    assert session["ended"]
+    assert datetime.fromisoformat(session["until"]) <= datetime.fromisoformat(session["now"])
+    assert Device(embedded).open(link["token"]).json()["type"] == "canvass_link_ended"
+    assert device.post("/access/codes").json()["type"] == "canvass_link_ended"
+
+
+def test_ending_a_canvass_again_spares_a_phone_that_has_joined_the_next(
+    embedded: System, device: Device, new_link: NewLink
+) -> None:
+    link = new_link(unit="0780", devices=5)
+    path = f"/canvass-links/{link['id']}/end-canvass"
+    ok(device.open(link["token"]))
+    gone_home = ok(Device(embedded).open(link["token"]))["subject"]
+    ok(embedded.call("POST", "access", path, {}))
+    ok(device.open(new_link(unit="0780", devices=5)["token"]))
+
+    assert ok(embedded.call("POST", "access", path, {})) == {"phones": [gone_home]}
+
+
+def sessions_of(system: System, link: dict[str, Any]) -> list[dict[str, Any]]:
+    return list(ok(system.call("GET", "access", f"/sessions?link_id={link['id']}"))["items"])
+
+
+@pytest.mark.parametrize("is_whole_link", [False, True])
+def test_withdrawing_a_phone_ends_its_access_to_every_canvass(
+    system: System, is_whole_link: bool
+) -> None:
+    until = (datetime.now(UTC) + timedelta(hours=2)).isoformat()
+    earlier, current = (
+        ok(system.call("POST", "access", "/canvass-links", body | {"until": until, "devices": 5}))
+        for body in ({"unit": "0781"}, {"unit": "0821"})
+    )
+    lost, paired, other = (Device(system) for _ in range(3))
+    ok(lost.open(earlier["token"]))
+    ok(lost.open(current["token"]))
+    ok(paired.open(ok(lost.post("/access/codes"))["code"]))
+    ok(other.open(current["token"]))
+    (listed,) = sessions_of(system, earlier)
+    path = f"/canvass-links/{earlier['id']}" if is_whole_link else f"/sessions/{listed['id']}"
+
+    ok(system.call("POST", "access", f"{path}/revoke", {}))
+
+    for browser in (lost, paired):
+        assert browser.post("/access/token").json()["type"] == "access_ended"
+    for link in (earlier, current):
+        assert Device(system).open(link["token"]).status_code == 409
+    assert not other.token()["ended"]
+
+
+def test_canvass_goes_on_when_its_only_phone_is_withdrawn(
+    embedded: System, device: Device, new_link: NewLink
+) -> None:
+    link = new_link(unit="0834", devices=5)
+    ok(device.open(link["token"]))
+    (listed,) = sessions_of(embedded, link)
+
+    ok(embedded.call("POST", "access", f"/sessions/{listed['id']}/revoke", {}))
+
+    (shown,) = ok(embedded.call("GET", "access", "/canvass-links?unit=0834&open=true"))["items"]
+    assert shown["devices"] == 5
+
+
+def test_withdrawing_again_spares_the_access_that_a_phone_has_got_since(
+    embedded: System, device: Device, new_link: NewLink
+) -> None:
+    link = new_link(devices=5)
+    ok(device.open(link["token"]))
+    (listed,) = sessions_of(embedded, link)
+    ok(embedded.call("POST", "access", f"/sessions/{listed['id']}/revoke", {}))
+    ok(device.open(new_link(devices=5)["token"]))
+
+    ok(embedded.call("POST", "access", f"/sessions/{listed['id']}/revoke", {}))
+    ok(embedded.call("POST", "access", f"/canvass-links/{link['id']}/revoke", {}))
+
+    assert not device.token()["ended"]

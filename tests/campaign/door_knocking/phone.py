@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import requests
 
@@ -30,9 +30,11 @@ class Phone:
         system.settle()
         self.open_link(clock.now(), clock.now() + timedelta(hours=5))
 
-    def open_link(self, opened_at: datetime, until: datetime) -> None:
+    def open_link(
+        self, opened_at: datetime, until: datetime, campaign_id: UUID | None = None
+    ) -> None:
         self.until = until
-        session = LinkSession(uuid4(), opened_at, until)
+        session = LinkSession(uuid4(), opened_at, until, campaign_id)
         self.token = self.system.token(
             "campaign:report", self.unit, subject=self.subject, session=session
         )

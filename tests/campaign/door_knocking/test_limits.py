@@ -244,4 +244,5 @@ def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
     phone.as_officer("/phones/clear-up", request)
     assert statuses_of_areas() == ["done", "free", "assigned"]
     phone.as_officer("/phones/clear-up", request | {"voids_reports": True})
+    phone.open_link(clock.now(), phone.until)
     assert {phone.hand_out().json()["area_id"] for _ in range(2)} == {finished, held}

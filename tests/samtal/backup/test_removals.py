@@ -116,6 +116,7 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert [
             link.id for link in session.scalars(select(CanvassLink)) if link.state == "open"
         ] == [STAYS]
+        assert session.get_one(CanvassLink, RESET).state == "ended"
         revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))
         assert str(RESET) in session.scalars(revocations).one()
 

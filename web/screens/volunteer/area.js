@@ -17,6 +17,7 @@ import { boundsOfBorders, renderOutline } from "../../canvass/outline.js";
 import { log, updateLog } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
+import { renderAdvice } from "./advice.js";
 import { storeSession } from "./sender.js";
 import { doorsLeft } from "./stairwell.js";
 import { forgetExpiredArea, serverNow } from "./today.js";
@@ -78,7 +79,9 @@ function buildHandOutRequest({ unit, activity_id, subject: phoneId, until: sessi
 
 /** @param {Campaign["HandOutRequest"]} request */
 async function requestFreeArea(request) {
-  await sendAsPhone(storeSession, "/campaign/areas/hand-out", request);
+  const post = () => sendAsPhone(storeSession, "/campaign/areas/hand-out", request);
+  // Once an officer has taken the phone's areas back, it needs a new token, which says if the canvass has ended.
+  await post().catch((error) => (hasErrorCode(error, "unauthorized") ? post() : Promise.reject(error)));
   return fetchAssignedArea();
 }
 
@@ -195,7 +198,7 @@ export const renderAreaSummary = (area) => html`
   ${area.polygon ? renderOutline([area.polygon], t("area.outline")) : nothing}
   ${area.polygon && !area.entrances.length ? renderMapLink(area.polygon) : nothing}
   ${area.mode === "tally" && area.entrances.length ? renderAddresses(area) : nothing}
-  ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
+  ${renderAdvice(area.advice)}`;
 
 /**
  * Renders the buttons with which the volunteer reports what happened at a door.

@@ -29,6 +29,7 @@ import { readState } from "../../canvass/storage.js";
 import { dayOf } from "../../canvass/time.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
+import { refreshCampaign, renderCanvassAdvice } from "./advice.js";
 import { claimArea, confirmDone, releaseArea, renderAreaSummary, renderOutcomeButtons } from "./area.js";
 import { refreshBoardAnswer, renderLatestBoardAnswer } from "./board_answer.js";
 import { renderAfterConversation, renderReportForm } from "./conversations.js";
@@ -202,7 +203,7 @@ function renderWorkspace(session) {
     ? html`<button @click=${toggleElsewhere}>${t("area.back", { area: area.name })}</button>`
     : html`<button ?disabled=${status.isWaiting} @click=${onClaim}>${t("area.get")}</button>`;
   const reportForm = renderReportForm(form, renderLastTap(), () => handleTap(saveForm), rerender);
-  return html`${areaButton}${renderProposalButton(runOnline)}${reportForm}`;
+  return html`${areaButton}${renderProposalButton(runOnline)}${renderCanvassAdvice()}${reportForm}`;
 }
 
 /** @param {string} door */
@@ -311,7 +312,8 @@ async function start() {
   stopAwaitingFirstContact();
   // A phone whose access was withdrawn stores nothing.
   if (status.access !== "withdrawn") prepareOffline().catch(() => {});
-  if (status.access === "open") await Promise.all([refreshBoardAnswer().then(rerender), refreshLogo().then(rerender)]);
+  if (status.access !== "open") return;
+  await Promise.all([refreshCampaign, refreshBoardAnswer, refreshLogo].map((refresh) => refresh().then(rerender)));
 }
 
 reloadOnUpdate();

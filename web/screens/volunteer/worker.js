@@ -4,6 +4,7 @@
 const VERSION = "{version}";
 const FILES = [
   "{volunteer_address}",
+  "/web/screens/volunteer/advice.js",
   "/web/screens/volunteer/app.webmanifest",
   "/web/screens/volunteer/area.js",
   "/web/screens/volunteer/board_answer.js",

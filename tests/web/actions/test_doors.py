@@ -187,7 +187,14 @@ def test_election_results(trial, page, embedded):
 
 
 @pytest.mark.action(SCREENS + "canvass:Canvass.start:save")
-def test_start_canvass(trial, page, embedded):
+@pytest.mark.parametrize("has_campaign", [False, True])
+def test_start_canvass(trial, page, embedded, has_campaign):
+    url = "/doors"
+    if has_campaign:
+        add_area(embedded)
+        body = {"unit": UNIT, "name": "Maj", "method": "door_knocking", "starts_on": "2024-01-01"}
+        url = f"/doors/campaigns/{ok(embedded.call('POST', 'campaign', '/campaigns', body))['id']}"
+
     def shown_code_works_or_a_new_one_is_offered():
         if page.get_by_role("dialog").count():
             address = page.get_by_role("dialog").get_by_role("textbox").input_value()
@@ -196,7 +203,7 @@ def test_start_canvass(trial, page, embedded):
             assert page.get_by_role("button", name="Visa en ny kod").is_visible()
 
     trial(
-        "/doors",
+        url,
         lambda: click(page, "Starta dörrknackningen"),
         "Starta dörrknackningen",
         lambda: field(page, "Högsta antal telefoner").fill("20"),

@@ -264,7 +264,9 @@ class AreaForm {
     const stored = first?.stored ?? { door_count: this.area?.door_count };
     const undoBody = earlier.entrances ? { ...earlier, ...stored, earlier_entrances: entrances } : earlier;
     const body = { ...changes, earlier_entrances: first ? undefined : earlier.entrances };
-    const { name } = await patch("/campaign/areas/{area_id}", { path, body }).catch((error) => this.rethrowAsFieldError(error));
+    const { name } = await patch("/campaign/areas/{area_id}", { path, body }).catch((error) =>
+      this.rethrowAsFieldError(error),
+    );
     const undo = () => patch("/campaign/areas/{area_id}", { path, body: undoBody });
     return { successMessage: t("doors.saved", { name }), undo, stored };
   }

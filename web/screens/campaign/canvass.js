@@ -1,23 +1,25 @@
 /**
  * Starts, shows and ends a unit's canvass. The officer creates a link, and shows it as a QR code. Each volunteer who
  * scans it gets a session on their phone. The canvass is on for as long as the unit has such a link open.
+ * The link names the campaign, if any, for which everything that the phones report counts.
  */
 
-/** @import { Unit } from "../../types.js" */
 /** @import { Fields } from "../../ui/fields.js" */
+/** @import { CampaignChoice } from "./canvass_campaign.js" */
 /** @import { Area } from "./status.js" */
-import { getAll, post } from "../../api/client.js";
+import { get, getAll, post } from "../../api/client.js";
 import { limits } from "../../api/limits/access.js";
 import { addDays, dayOf, instantOf, timeOf, today } from "../../texts/formats.js";
 import { openDialog } from "../../ui/dialog.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button, card, emptyState } from "../../ui/layout.js";
-import { confirmAndMutate, secondStep } from "../../ui/mutation.js";
-import { createResource, renderResource } from "../../ui/resource.js";
+import { confirmAndMutate, runMutation, secondStep } from "../../ui/mutation.js";
+import { createResource, refetchAll, renderResource } from "../../ui/resource.js";
 import { sharedLink } from "../../ui/share.js";
 import { Table } from "../../ui/table.js";
 import { buildUrl } from "../../ui/url.js";
+import { chosenCampaign, fetchCampaignChoices, fetchChosenAreas, renderCampaignField } from "./canvass_campaign.js";
 import { phoneName } from "./phone_name.js";
 import { formatShortInstant, renderAreaLink, takeBack } from "./status.js";
 import { t } from "./texts/index.js";
@@ -29,6 +31,20 @@ import { t } from "./texts/index.js";
 
 const USUAL_END = "21:00";
 const TWO_HOURS_MS = 2 * 3600_000;
+const REFRESH_MS = 20_000;
+
+/**
+ * @param {string} unit
+ * @param {string} campaign_id
+ * @returns {Promise<CampaignChoice>}
+ */
+async function fetchCampaign(unit, campaign_id) {
+  const [{ id, name }, areas] = await Promise.all([
+    get("/campaign/campaigns/{campaign_id}", { path: { campaign_id } }),
+    fetchChosenAreas(unit, campaign_id),
+  ]);
+  return { id, name, areas };
+}
 
 /** @param {string} unit */
 async function fetchCanvass(unit) {
@@ -36,16 +52,18 @@ async function fetchCanvass(unit) {
   // `devices` is how many phones may open a link. A link for a single phone is not a canvass.
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
   const query = /** @type {const} */ ({ unit, status: "assigned" });
-  const [sessionsByLink, areas] = await Promise.all([
+  const campaignId = links[0]?.campaign_id;
+  const [sessionsByLink, areas, campaign] = await Promise.all([
     Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } }))),
     // While the campaign service is down, `areas` is null, and the phones are listed without their areas.
     links.length ? getAll("/campaign/areas", { query }).catch(() => null) : [],
+    campaignId ? fetchCampaign(unit, campaignId).catch(() => undefined) : undefined,
   ]);
   // A phone has one `subject`, but a session for each browser and code that it has used. List it once.
   const openSessions = sessionsByLink.flat().filter((session) => session.state === "open");
   const sessionByPhone = new Map(openSessions.map((session) => [session.subject, session]));
   const phones = [...sessionByPhone.values()];
-  return { links, phones, areas };
+  return { links, phones, areas, campaign };
 }
 
 /**
@@ -75,9 +93,29 @@ function renderEndField(fields, suggested) {
   return fields.input("until", t("doors.until"), { type: "time", value: suggested, hint, errorMessage });
 }
 
-/** @param {Totals} totals */
-const renderNoFreeAreaWarning = (totals) =>
-  totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
+/** @param {string} text */
+const renderWarning = (text) => html`<p class="ds-alert" data-color="warning">${text}</p>`;
+
+/**
+ * @param {Totals} totals
+ * @param {CampaignChoice | undefined} campaign
+ */
+function renderNoFreeAreaWarning(totals, campaign) {
+  if (totals?.free === 0) return renderWarning(t("doors.no_free_area"));
+  const areAllChosenTaken = campaign?.areas.length && campaign.areas.every((area) => area.status !== "free");
+  return areAllChosenTaken ? renderWarning(t("doors.no_free_chosen_area")) : nothing;
+}
+
+/**
+ * @param {Access["CanvassLinkResponse"]} link
+ * @param {CampaignChoice | undefined} campaign Undefined also if it could not be fetched.
+ */
+function renderCampaignLine(link, campaign) {
+  if (!link.campaign_id) return html`<p class="soft">${t("doors.without_campaign")}</p>`;
+  if (!campaign) return nothing;
+  const url = buildUrl(`/doors/campaigns/${campaign.id}`);
+  return html`<p>${t("campaigns.campaign")}: <a href=${url}>${campaign.name}</a></p>`;
+}
 
 export class Canvass {
   /**
@@ -87,10 +125,18 @@ export class Canvass {
    */
   #created = null;
 
-  /** @param {Unit} unit */
-  constructor({ code }) {
+  /**
+   * @param {{code: string}} unit
+   * @param {string} [suggestedCampaignId] The campaign that a new canvass gets, unless the officer chooses another.
+   */
+  constructor({ code }, suggestedCampaignId) {
     this.unit = code;
+    this.suggestedCampaignId = suggestedCampaignId;
     this.state = createResource(() => fetchCanvass(code));
+    // Every link loads a new page, which stops this timer.
+    setInterval(() => {
+      if (this.isOn && !document.hidden) refetchAll();
+    }, REFRESH_MS);
     /** @type {Table<Access["DeviceResponse"]>} */
     this.table = new Table({
       label: t("doors.phones"),
@@ -120,20 +166,21 @@ export class Canvass {
     if (links.some((link) => link.id === this.#created?.id)) {
       return button(t("doors.show_code"), () => this.#showCode(), options);
     }
-    return button(t(this.isOn ? "doors.new_code" : "doors.start"), () => this.#start(links[0]?.until, totals), options);
+    return button(t(this.isOn ? "doors.new_code" : "doors.start"), () => this.#open(links[0], totals), options);
   }
 
   /** @param {Totals} totals */
   render(totals) {
     if (!this.isOn && !this.state.error) return nothing;
-    return renderResource(this.state, ({ links: [link], phones }) => {
+    return renderResource(this.state, ({ links: [link], phones, campaign }) => {
       if (!link) return nothing;
       const title = t("doors.canvass_until", { time: formatShortInstant(link.until) });
       const actions = [
         button(t("results.title"), buildUrl("/doors/day")),
         button(t("doors.end"), () => this.#end(link.id), { variant: "tertiary" }),
       ];
-      return card({ title, actions }, html`${renderNoFreeAreaWarning(totals)}${this.table.render(phones)}`);
+      const notes = [renderCampaignLine(link, campaign), renderNoFreeAreaWarning(totals, campaign)];
+      return card({ title, actions }, html`${notes}${this.table.render(phones)}`);
     });
   }
 
@@ -148,26 +195,47 @@ export class Canvass {
   }
 
   /**
-   * Starts a canvass, or adds a code to the one that ends at `until`.
-   * @param {string | undefined} until Undefined if no canvass is on, in which case the form asks for the end.
+   * @param {Access["CanvassLinkResponse"] | undefined} running
    * @param {Totals} totals
    */
-  async #start(until, totals) {
+  #open(running, totals) {
+    if (running) return this.#start(running, totals, []);
+    return runMutation(async () => {
+      // An outage must not stop a canvass, since the phones keep their reports until it is over.
+      this.#start(undefined, totals, await fetchCampaignChoices(this.unit).catch(() => null));
+    });
+  }
+
+  /**
+   * Starts a canvass, or adds a code to the one that is on.
+   * @param {Access["CanvassLinkResponse"] | undefined} running A link of the canvass that is on, which gives the new
+   *   code its end and its campaign. Without one, the form asks for those.
+   * @param {Totals} totals
+   * @param {CampaignChoice[] | null} choices The campaigns to offer, or null if they could not be fetched.
+   */
+  async #start(running, totals, choices) {
     const earlierLink = this.#created;
-    const title = t(until ? "doors.new_code" : "doors.start");
+    const title = t(running ? "doors.new_code" : "doors.start");
     const suggestedEnd = suggestEnd();
+    const campaigns = choices ?? [];
     await openFormDialog({
       title,
       submitLabel: title,
       limits: limits.CanvassLinkRequest,
       fields: (f) => html`
-        <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
-        ${renderNoFreeAreaWarning(totals)}
-        ${until ? nothing : renderEndField(f, suggestedEnd)}
+        <p>${t(running ? "doors.new_code_about" : "doors.start_about")}</p>
+        ${choices ? renderCampaignField(f, choices, this.suggestedCampaignId) : renderWarning(t("doors.campaigns_unknown"))}
+        ${renderNoFreeAreaWarning(totals, running ? this.state.value?.campaign : chosenCampaign(f.values, campaigns))}
+        ${running ? nothing : renderEndField(f, suggestedEnd)}
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, value: 50 })}`,
       save: async (values) => {
-        const end = until ?? nextInstant(values.text("until"));
-        const body = { id: values.id, unit: this.unit, until: end, devices: values.number("devices") };
+        const body = {
+          id: values.id,
+          unit: this.unit,
+          until: running?.until ?? nextInstant(values.text("until")),
+          devices: values.number("devices"),
+          campaign_id: running?.campaign_id ?? chosenCampaign(values, campaigns)?.id ?? null,
+        };
         const link = await post("/access/canvass-links", { body });
         // Only the first response has the token.
         if (!link.token) return { successMessage: t("doors.code_lost"), isIncomplete: true };

@@ -18,7 +18,7 @@ import { programme } from "../../texts/programme.js";
 import { html, nothing } from "../../ui/html.js";
 import { bar, button, card, emptyState } from "../../ui/layout.js";
 import { listMenu } from "../../ui/menus.js";
-import { createPagedResource, createResource, refetchAll, renderResource } from "../../ui/resource.js";
+import { createPagedResource, createResource, renderResource } from "../../ui/resource.js";
 import { Table } from "../../ui/table.js";
 import { loadBranchNames, unitName } from "../../ui/unit_name.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
@@ -39,7 +39,6 @@ import { t } from "./texts/index.js";
  */
 
 const STATUSES = /** @type {const} */ (["free", "assigned", "done"]);
-const REFRESH_MS = 20_000;
 
 /** @type {Screen} */
 export default function doorsScreen({ unit, query }) {
@@ -53,10 +52,6 @@ export default function doorsScreen({ unit, query }) {
   const canvass = new Canvass(unit);
   const renderMap = createProgressMap(unit);
   const table = createAreaTable(unit, status);
-  // Every link loads a new page, which stops this timer.
-  setInterval(() => {
-    if (canvass.isOn && !document.hidden) refetchAll();
-  }, REFRESH_MS);
 
   return () => {
     const totals = totalsResource.value;

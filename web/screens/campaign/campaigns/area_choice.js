@@ -1,4 +1,4 @@
-/** The dialog that chooses which of a unit's areas belong to a campaign. An area belongs to one campaign at most. */
+/** The dialog that narrows which areas a campaign's canvasses hand out. An area is chosen for one campaign at most. */
 
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 /** @import { MutationResult } from "../../../ui/mutation.js" */
@@ -7,7 +7,6 @@ import { getAll, post } from "../../../api/client.js";
 import { hasErrorCode } from "../../../api/requests.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { openFormDialog } from "../../../ui/form.js";
-import { html, nothing } from "../../../ui/html.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { t } from "../texts/index.js";
 
@@ -45,15 +44,14 @@ function renderFields(fields, areas, campaignId) {
   });
   const values = areas.filter((area) => area.campaign_id === campaignId).map((area) => area.id);
   const hint = t(areas.length ? "campaigns.areas_hint" : "campaigns.no_areas");
-  return html`${areas.length > 1 ? fields.checkbox("all", t("campaigns.all_areas", { count: areas.length })) : nothing}
-    ${fields.choices("areas", t("doors.areas"), choices, { values, isOptional: true, hint })}`;
+  return fields.choices("areas", t("doors.areas"), choices, { values, isOptional: true, hint });
 }
 
 /** @type {(values: Values, areas: Area[], campaignId: string) => Campaigns} */
 function readCampaigns(values, areas, campaignId) {
   const chosenIds = new Set(values.all("areas"));
   const campaignOf = (/** @type {Area} */ { id, campaign_id }) => {
-    if (values.isChecked("all") || chosenIds.has(id)) return campaignId;
+    if (chosenIds.has(id)) return campaignId;
     return campaign_id === campaignId ? null : campaign_id;
   };
   return Object.fromEntries(areas.map((area) => [area.id, campaignOf(area)]));

@@ -30,12 +30,13 @@ import { Table } from "../../../ui/table.js";
 import { unitName } from "../../../ui/unit_name.js";
 import { currentUrlWith } from "../../../ui/url.js";
 import { renderNumbers } from "../figures.js";
-import { renderAddReportButton } from "../results/report_form.js";
+import { openReportForm, renderAddReportButton } from "../results/report_form.js";
 import { backTo, isWithin } from "../sections.js";
 import { t } from "../texts/index.js";
 import { chooseAreas } from "./area_choice.js";
 import { changeCampaign, changeOnlineTexts, deleteCampaign, setGoal } from "./campaign_form.js";
 import { withProgress } from "./list.js";
+import { NextStep } from "./next_step.js";
 import {
   campaignStage,
   formatCampaignPeriod,
@@ -85,31 +86,39 @@ export default function campaignScreen({ path, unit, session }) {
   const campaignResource = createResource(() => fetchCampaign(path.id ?? "", unit.code, session.unit.code));
   const childUnitsTable = createChildUnitsTable();
   const silentTable = createSilentTable();
+  /** @type {NextStep | undefined} */
+  let nextStep;
   /** @param {ShownCampaign} campaign */
   function renderContent(campaign) {
     const { progress, silent } = campaign;
     const rows = progress.children.map((child) => ({ ...child, campaign }));
     rows.sort((a, b) => compareTexts(a.name, b.name));
-    return html`<div class="split">${renderProgressCard(campaign)}${renderAboutCard(campaign)}</div>
+    return html`${nextStep?.renderCanvass()}<div class="split">${renderProgressCard(campaign)}${renderAboutCard(campaign)}</div>
       ${renderOnlineCard(campaign)}
       ${rows.length ? card({ title: t("campaigns.below") }, childUnitsTable.render(rows)) : nothing}
       ${silent.length ? card({ title: t("campaigns.silent") }, silentTable.render(silent)) : nothing}`;
   }
   return () => {
     const { value } = campaignResource;
+    if (value?.isLocal && isForCanvasses(value)) nextStep ??= new NextStep(value.progress.unit, value.id);
     const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
     return page(
-      { ...heading, back: backTo("results"), ...(value && buildButtonOptions(value)) },
+      { ...heading, back: backTo("results"), ...(value && buildButtonOptions(value, nextStep)) },
       renderResource(campaignResource, renderContent),
     );
   };
 }
 
+/** @param {ShownCampaign} campaign */
+const isForCanvasses = (campaign) => campaign.method === "door_knocking" && campaignStage(campaign) !== "over";
+
 /**
- * Returns the options of `page` for its main button, which reports conversations, and for its menu.
+ * Returns the options of `page` for its menu and its main button, which takes the next step towards a canvass, or else
+ * reports conversations.
  * @param {ShownCampaign} campaign
+ * @param {NextStep | undefined} nextStep
  */
-function buildButtonOptions(campaign) {
+function buildButtonOptions(campaign, nextStep) {
   const { id, mayChange, isLocal, progress } = campaign;
   const isOpen = campaignStage(campaign) === "open";
   const menuItems = [
@@ -120,7 +129,10 @@ function buildButtonOptions(campaign) {
       !progress.conversations &&
       button(t("doors.delete"), () => confirmAndDelete(campaign), { isDestructive: true }),
   ];
-  return { actions: isOpen && renderAddReportButton({ unit: progress.unit, campaign_id: id }), menuItems };
+  const preset = { unit: progress.unit, campaign_id: id };
+  if (!nextStep || !isForCanvasses(campaign)) return { actions: isOpen && renderAddReportButton(preset), menuItems };
+  const addReport = isOpen ? button(t("reports.add"), () => openReportForm(preset), { icon: "plus" }) : nothing;
+  return { actions: html`${nextStep.renderButton(isOpen)}${addReport}`, menuItems };
 }
 
 /** @param {ShownCampaign} campaign */
@@ -143,8 +155,19 @@ function renderProgressCard(campaign) {
   ]);
   return card(
     { title: t("campaigns.progress"), actions },
-    html`<p class="soft">${formatCampaignPeriod(campaign)}</p>${counts}${goal}`,
+    html`<p class="soft">${formatCampaignPeriod(campaign)}</p>${counts}${goal}${renderCanvassHint(campaign)}`,
   );
+}
+
+/**
+ * Says where or when a canvass can be started, if that is not here and now.
+ * @param {ShownCampaign} campaign
+ */
+function renderCanvassHint(campaign) {
+  if (!isForCanvasses(campaign)) return nothing;
+  if (!campaign.isLocal) return html`<p class="soft">${t("campaigns.canvass_below")}</p>`;
+  if (campaignStage(campaign) === "open") return nothing;
+  return html`<p class="soft">${t("campaigns.canvass_from", { day: formatDay(campaign.starts_on) })}</p>`;
 }
 
 /** @param {ShownCampaign} campaign */

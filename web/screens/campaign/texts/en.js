@@ -116,10 +116,11 @@ export default {
   "campaigns.unit": "Unit",
   "campaigns.silent": "{Branch.other} without conversations for two weeks",
   "campaigns.never": "None yet",
+  "campaigns.canvass_below": "Each {branch.one} holds its own canvasses. To start one, choose where in the list below.",
+  "campaigns.canvass_from": "You can start the campaign’s first canvass on {day}.",
   "campaigns.choose_areas": "Choose areas",
-  "campaigns.all_areas": "All {count} areas",
   "campaigns.areas_hint":
-    "Conversations in these areas count towards the campaign, from the next time that each area is handed out.",
+    "The campaign’s canvasses hand out only the areas that you choose. If you choose none, they hand out all.",
   "campaigns.no_areas": "You have no areas yet. Create them under Doors.",
   "campaigns.in_other": "Belongs to another campaign",
   "campaigns.areas_saved": "The campaign’s areas are saved.",
@@ -259,7 +260,7 @@ export default {
   "doors.end.released": "Taken back",
   "doors.end.unfinished": "Doors left",
   "doors.end_about":
-    "The code stops working, the phones lose access and their areas become free. What a phone has not sent is lost. If you wait, the canvass ends by itself and nothing is lost.",
+    "The code stops working, and the areas become free. What the phones have not yet sent counts if it arrives within seven days.",
   "doors.end_title": "End the canvass now?",
   "doors.ended": "The canvass has ended.",
   "doors.entrance_number": "Entrance {number}",
@@ -331,6 +332,17 @@ export default {
   "doors.saved": "{name} is saved.",
   "doors.show_code": "Show the code",
   "doors.start": "Start the canvass",
+  "doors.campaign_hint": "All of the volunteers’ conversations count towards it, and their phones show its text.",
+  "doors.campaigns_unknown":
+    "The campaigns cannot be fetched right now. A canvass that you start now belongs to no campaign.",
+  "doors.no_campaign": "No campaign",
+  "doors.without_campaign": "The canvass belongs to no campaign.",
+  "doors.no_free_chosen_area":
+    "None of the areas chosen for the campaign is free, so new volunteers get none. Use “Choose areas” on the campaign’s page.",
+  "doors.only_chosen_areas": {
+    one: "Only the area that is chosen for the campaign is handed out.",
+    other: "Only the {count} areas that are chosen for the campaign are handed out.",
+  },
   "doors.start_about":
     "You get a QR code to show. Everybody who scans it gets an area of their own, and can report until the canvass ends.",
   "doors.start_over": "Draw again",
@@ -481,7 +493,7 @@ export default {
   "phones.lost":
     "Lost phone? Withdraw its access here. The phone can then no longer use Samtal, and what Samtal had stored on it is deleted.",
   "phones.consequence":
-    "What the phone has not sent is lost. It can report for at most ten minutes after the withdrawal.",
+    "The phone loses its access to every canvass, and what it has not sent is lost. It can report for at most ten minutes more.",
   "phones.place": "Unit and area",
   "phones.reports_voided": {
     one: "The reports are voided, with {count} conversation.",

@@ -114,9 +114,12 @@ export default {
   "campaigns.unit": "Enhet",
   "campaigns.silent": "{Branch.other} utan samtal på två veckor",
   "campaigns.never": "Inget än",
+  "campaigns.canvass_below":
+    "Varje {branch.one} ordnar sina egna dörrknackningar. Välj var i listan nedan för att starta en.",
+  "campaigns.canvass_from": "Ni kan starta kampanjens första dörrknackning {day}.",
   "campaigns.choose_areas": "Välj områden",
-  "campaigns.all_areas": "Alla {count} områden",
-  "campaigns.areas_hint": "Samtal i dessa områden räknas till kampanjen, från nästa gång de delas ut.",
+  "campaigns.areas_hint":
+    "Kampanjens dörrknackningar delar bara ut de områden du väljer. Väljer du inga delas alla ut.",
   "campaigns.no_areas": "Ni har inga områden än. Skapa dem under Dörrar.",
   "campaigns.in_other": "Hör till en annan kampanj",
   "campaigns.areas_saved": "Kampanjens områden är sparade.",
@@ -250,7 +253,7 @@ export default {
   "doors.end.released": "Togs tillbaka",
   "doors.end.unfinished": "Dörrar kvar",
   "doors.end_about":
-    "Koden slutar gälla, telefonerna förlorar sin åtkomst och deras områden blir lediga. Det som en telefon inte har skickat försvinner. Om du väntar slutar dörrknackningen av sig själv, och inget försvinner.",
+    "Koden slutar gälla och områdena blir lediga. Det som telefonerna inte har hunnit skicka räknas om det kommer in inom sju dagar.",
   "doors.end_title": "Avsluta dörrknackningen nu?",
   "doors.ended": "Dörrknackningen är avslutad.",
   "doors.entrance_number": "Port {number}",
@@ -320,6 +323,17 @@ export default {
   "doors.saved": "{name} är sparat.",
   "doors.show_code": "Visa koden",
   "doors.start": "Starta dörrknackningen",
+  "doors.campaign_hint": "Volontärernas alla samtal räknas dit, och kampanjens text visas i deras telefoner.",
+  "doors.campaigns_unknown":
+    "Kampanjerna går inte att hämta just nu. En dörrknackning som du startar nu hör inte till någon kampanj.",
+  "doors.no_campaign": "Ingen kampanj",
+  "doors.without_campaign": "Dörrknackningen hör inte till någon kampanj.",
+  "doors.no_free_chosen_area":
+    "Inget av kampanjens valda områden är ledigt, så nya volontärer får inget. Använd ”Välj områden” på kampanjens sida.",
+  "doors.only_chosen_areas": {
+    one: "Bara det område som är valt för kampanjen delas ut.",
+    other: "Bara de {count} områden som är valda för kampanjen delas ut.",
+  },
   "doors.start_about":
     "Du får en QR-kod att visa. Alla som skannar den får ett eget område och kan rapportera tills dörrknackningen slutar.",
   "doors.start_over": "Rita om",
@@ -467,7 +481,7 @@ export default {
   "phones.lost":
     "Borttappad telefon? Stäng av dess åtkomst här. Då kommer den inte åt Samtal längre, och det som Samtal har sparat i den tas bort.",
   "phones.consequence":
-    "Det som telefonen inte har skickat försvinner. Den kan rapportera i högst tio minuter efter avstängningen.",
+    "Telefonen stängs av från alla dörrknackningar, och det som den inte har skickat försvinner. Den kan rapportera i högst tio minuter till.",
   "phones.place": "Enhet och område",
   "phones.reports_voided": {
     one: "Rapporterna är strukna, med {count} samtal.",

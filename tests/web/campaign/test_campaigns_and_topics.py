@@ -62,7 +62,7 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
 
     page.goto("/doors/results")
     choose_more(page, "Resultat vid dörrarna")
-    expect(page.locator(".door-figures dd")).to_have_text(["10", "24", "9", "3", "2"])
+    expect(page.locator(".door-figures dd")).to_have_text(["10", "0", "24", "9", "3", "2"])
     check_accessibility(page)
     page.get_by_role("button", name="Stryk rapporterna: ").click()
     page.get_by_role("dialog").get_by_role("button", name="Stryk rapporterna").click()

@@ -29,6 +29,9 @@ from infra.database.columns import Base, UtcDateTime
 from infra.database.engine import WriteSession
 from infra.localisation import clock
 
+IS_SIDE_EFFECT = "is_side_effect"
+"""A key in the `info` of a table that even a repeated request writes. That is no change."""
+
 LOGS_READS = "logs_reads"
 """Set this key in the `Table.info` of a table that logs reads, such as the access log.
 
@@ -203,7 +206,10 @@ def _watch_writes(session: Session, _transaction: object, connection: Connection
 
     @event.listens_for(connection, "after_cursor_execute", named=True)
     def keep_cursor(cursor: object, context: Any, **_: object) -> None:
-        if context.is_crud and not context.compiled.statement.table.info.get(LOGS_READS):
+        if not context.is_crud:
+            return
+        table_info = context.compiled.statement.table.info
+        if not table_info.get(LOGS_READS) and not table_info.get(IS_SIDE_EFFECT):
             cursors.append(cursor)
 
 

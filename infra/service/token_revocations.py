@@ -19,6 +19,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Unauthorized
 from infra.database import AdvisoryLock, Base, Database, UtcDateTime, advisory_lock
+from infra.database.change_log import IS_SIDE_EFFECT
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.security.caller import Caller
@@ -39,6 +40,7 @@ class TokenRevocation(Base):
     """A record that a person's or a system's access tokens issued before a time are revoked."""
 
     __tablename__ = "token_revocation"
+    __table_args__ = ({"info": {IS_SIDE_EFFECT: True}},)
 
     # A hash of the tokens' subject, which names a member, a connection or a phone.
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)

@@ -13,7 +13,6 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Forbidden, invalid
 from infra.localisation import clock
 from infra.security.caller import Caller
-from infra.service.token_revocations import check_phone_token
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.progress import AreaRound
 from services.campaign.areas.queries import active_assignment_condition
@@ -32,7 +31,7 @@ The limit is needed because this service is not notified when a volunteer's sign
 def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) -> None:
     """Raise an error unless the volunteer's phone is allowed to take an area.
 
-    Call this before locking any rows, because it takes locks that must come first.
+    Call this before locking any rows, because it takes the phone's lock, which must come first.
     """
     link = phone_session(caller)
     now = clock.now()
@@ -40,8 +39,6 @@ def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) ->
         return
     if link.until <= now:
         raise Forbidden("Your access has ended. Ask for a new link.", code="access_ended")
-    # The token may be older than the end of its canvass, or than the phone's withdrawal.
-    check_phone_token(session, caller)
     if request.until > link.until:
         raise invalid("until", f"Your link ends at {clock.rfc3339(link.until)}. End by then.")
     if request.until > now + timedelta(hours=MAX_HOURS_HELD):

@@ -20,7 +20,7 @@ from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
-from infra.service.token_revocations import revoke_phone_tokens
+from infra.service.token_revocations import check_phone_token, revoke_phone_tokens
 from infra.transport.http import MAX_BODY, batch
 from infra.transport.http.batch import Batch, BatchItems
 from infra.validation.schema import EmptyRequest, from_attributes
@@ -29,6 +29,7 @@ from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.schemas import AreaAssignmentResponse
 from services.campaign.conversations.permissions import (
     check_reference,
+    phone_session,
 )
 from services.campaign.door_knocking import (
     device_void,
@@ -106,6 +107,9 @@ class DoorKnockingEntrypoints(Service):
     ) -> Created[AreaAssignment]:
         """Assign the next free area of a unit or of a door-knocking activity."""
         check_reference(self.caller, "assignee", body.assignee)
+        if phone_session(self.caller):
+            # The token may be older than the end of its canvass, or than the phone's withdrawal.
+            check_phone_token(session, self.caller)
         check_hand_out(session, self.caller, body)
         # The assignee may be a member, who must not leave or be merged until this has committed.
         lock_merges(session)

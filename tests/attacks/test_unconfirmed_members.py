@@ -12,6 +12,7 @@ from tests.access.client import Device, Member, ok
 from tests.attacks.officers import send
 from tests.conftest import System
 from tests.contract.seeded_data import SeededData
+from tests.support.branches import unused_branch
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 # Units that no other test uses.
@@ -106,6 +107,19 @@ def test_stranger_stays_outside_until_officer_confirms(seeded: SeededData, syste
     # The consultation opened before the confirmation.
     assert confirmed.actions == list(actions)[:-1]
     assert past_week()["recruited"] > 0
+
+
+def test_count_for_an_open_activity_includes_the_unconfirmed(
+    seeded: SeededData, system: System
+) -> None:
+    unit = unused_branch()
+    seeded.membership.unconfirmed_member(unit=unit)
+    request = {"unit": unit, "sent_as": "invitation"}
+
+    closed = ok(system.call("POST", "mail", "/audience", request))
+    opened = ok(system.call("POST", "mail", "/audience", request | {"is_for_all": True}))
+
+    assert opened["recipients"] == closed["recipients"] + 1
 
 
 def test_joining_signs_in_once_to_own_pages_only(seeded: SeededData, system: System) -> None:

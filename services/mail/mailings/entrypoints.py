@@ -4,6 +4,7 @@ A route only stores the message, which the senders in `sending/` deliver later. 
 the exception, and is sent at once. `self.lookups()` makes the calls to other services.
 """
 
+from dataclasses import replace
 from typing import Annotated
 from uuid import UUID
 
@@ -65,7 +66,10 @@ class MailingEntrypoints(MailBase):
     def count_audience(self, tree: Tree, body: schemas.CountRequest) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
-        return self._count(audiences.audience_of(body), body.sent_as)
+        audience = audiences.audience_of(body)
+        if body.is_for_all:
+            audience = replace(audience, only_confirmed=False)
+        return self._count(audience, body.sent_as)
 
     def _count(self, audience: AudienceRequest, sent_as: str) -> schemas.AudienceResponse:
         counts = audiences.count_audience(self.database, self.lookups(), audience, sent_as)

@@ -45,6 +45,8 @@ class Addressees(Selection):
 class CountRequest(Addressees):
     sent_as: Literal["mailing", "invitation", "summons"] = "mailing"
     """Decides which opt-outs apply. None applies to a summons to a meeting that takes decisions."""
+    is_for_all: bool = False
+    """Also count unconfirmed members, whom an invitation to an open activity reaches."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -23,6 +23,7 @@ import { html, nothing } from "../../ui/html.js";
 import { secondStep } from "../../ui/mutation.js";
 import { withFinalNotice } from "../../ui/submission.js";
 import { buildUrl } from "../../ui/url.js";
+import { confirmInvitation } from "../mail/invitation_result.js";
 import { nameOfUnit } from "./views.js";
 
 const KINDS = /** @type {const} */ (["statements", "options"]);
@@ -108,8 +109,13 @@ export const inviteToConsultation = (id, unit) =>
  */
 export async function finishOpening(id, unit, values) {
   const url = buildUrl(`/consultations/${id}`);
-  const done = { successMessage: t("consultations.asked"), goTo: url };
-  if (!values.isChecked("mail")) return done;
+  const asked = t("consultations.asked");
+  if (!values.isChecked("mail")) return { successMessage: asked, goTo: url };
+  /** @param {Mail["StartedInvitation"]} invitation */
+  function done(invitation) {
+    const invited = confirmInvitation(invitation);
+    return { ...invited, successMessage: `${asked} ${invited.successMessage}`, goTo: url };
+  }
   const stillToDo = t("consultations.not_invited");
   // If this fails, the consultation's page offers to send the mail.
   return { ...(await secondStep(() => inviteToConsultation(id, unit), { done, stillToDo })), href: url };

@@ -40,7 +40,7 @@ export function openInvitationForm({ id: about_id, kind, unit, unit_name, board_
   const selectionIn = (values) => (board_only ? { member_list: "board" } : readSelection(values));
   const sent_as = hasRule(kind, "decides") ? "summons" : "invitation";
   /** @param {Selection} selection */
-  const count = (selection) => lookUp("/mail/audience", { body: { unit, sent_as, ...selection } });
+  const count = (selection) => lookUp("/mail/audience", { body: { unit, sent_as, is_for_all: open, ...selection } });
   const interests = createStaticResource(() => fetchVocabularyChoices("interest"));
 
   function recount() {

@@ -111,7 +111,8 @@ class Party:
         title = self.chance.choice(("Ledamot", "Ersättare", "Nämndeman"))
         title += f" {self.members.index(member) + 1}"  # Two holders of one office cannot be merged.
         office = {"role": "elected_office", "sphere": "public", "title": title}
-        role = self.chance.choice((office, office, {"role": "treasurer"}))
+        seat = {"role": "treasurer" if member == self.bo else "secretary"}
+        role = self.chance.choice((office, office, seat))
         about = {"id": self.new_id(), "member_id": member, "unit": BRANCHES[0]}
         return [
             Request("membership POST /roles", about | role | {"started_on": self.day(-10)}),

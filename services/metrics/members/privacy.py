@@ -20,7 +20,10 @@ SECTIONS = {
         CountedRole.holder_id,
     ),
     "leader_offers": Section(
-        select(CountedOffer.offered_on, CountedOffer.completed_on), CountedOffer.member_id
+        select(CountedOffer.offered_on, CountedOffer.completed_on).where(
+            CountedOffer.offered_on.is_not(None) | CountedOffer.completed_on.is_not(None)
+        ),
+        CountedOffer.member_id,
     ),
     "counted_asks": Section(select(CountedAsk.asks), CountedAsk.prospect_id),
 }

@@ -19,7 +19,7 @@ from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
 from services.training.members import changes, merges
 from services.training.members.privacy import SECTIONS, find_seats, history_of
-from services.training.members.restorations import list_not_restored
+from services.training.members.restorations import list_not_restored, restore_seat_offers
 from services.training.obligations import use_cases as obligations
 from services.training.obligations.elected_offices import store_offices
 from services.training.obligations.schemas import JoinedSourceData
@@ -51,6 +51,8 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:
         obligations.open_obligations(session, events)
         changes.apply_membership_changes(session, events)
+        corrected = {event.data.member_id for event in events if event.data.is_correction}
+        restore_seat_offers(session, corrected)
 
     @event_handler("membership", "member_left")
     def cancel_obligations(self, session: Session, events: list[Event[LeftData]]) -> None:

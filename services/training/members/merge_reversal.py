@@ -72,7 +72,9 @@ def _return_offers(
     session: Session, ids_to_return: Collection[UUID], duplicate_id: UUID, survivor_id: UUID
 ) -> None:
     moved_ids = select(MovedRecord.record_id).where(MovedRecord.member_id.in_(ids_to_return))
-    offers = update(Offer).where(Offer.id.in_(moved_ids), Offer.member_id == survivor_id)
+    of_seats = select(Enrolment.offer_id).where(Enrolment.recorded_for.in_(ids_to_return))
+    own_condition = Offer.id.in_(moved_ids) | Offer.id.in_(of_seats)
+    offers = update(Offer).where(own_condition, Offer.member_id == survivor_id)
     session.execute(offers.values(member_id=duplicate_id))
 
 

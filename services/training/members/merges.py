@@ -26,7 +26,7 @@ from services.training.known_members import (
 )
 from services.training.members.changes import erase_members
 from services.training.members.merge_reversal import return_records
-from services.training.members.restorations import release_and_store_seats
+from services.training.members.restorations import release_and_store_seats, restore_seat_offers
 from services.training.members.seats import reassign_enrolments_and_completions
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.records import Offer, remember_offer_owners
@@ -88,6 +88,7 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
         causes[holder_id] = void
     # A member who was merged again after the void may already have that newer merge stored.
     _move_to_survivors(session, causes)
+    restore_seat_offers(session, set(causes))
 
 
 def _undo_merge(session: Session, void: Event[MergeData]) -> UUID:

@@ -21,6 +21,7 @@ from services.training.known_members import (
 )
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
+from services.training.obligations.queries import NEVER_OWED_CONDITION
 from services.training.obligations.records import Completion, Offer
 
 SECTIONS = {
@@ -33,7 +34,7 @@ SECTIONS = {
             Obligation.offered_on,
             Obligation.completed_on,
             Obligation.status,
-        ),
+        ).where(~NEVER_OWED_CONDITION),
         Obligation.member_id,
     ),
     "offers": Section(

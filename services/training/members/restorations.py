@@ -8,10 +8,13 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.contracts.privacy import HistoryEntry
 from infra.database import Base, insert_ignore
+from infra.localisation import clock
+from infra.validation.schema import not_none
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import fill_free_seats
 from services.training.members.seats import release_seats
+from services.training.obligations.offers import offer_seats
 from services.training.obligations.records import MovedRecord
 
 
@@ -67,6 +70,29 @@ def restore_seats(session: Session, members: Collection[UUID]) -> None:
                 enrolment.state = "waiting"
             fill_free_seats(session, course_session, restored)
     delete_released_seats(session, members)
+
+
+def restore_seat_offers(session: Session, members: Collection[UUID]) -> None:
+    """Record the offers that these members' seats would have been, but for an undone mistake.
+
+    For example, Bo was enrolled while he was merged into Anna, who had taken the course. The seat
+    was then no offer, since nothing was owed to her. Now it is Bo's offer, from the day he got it.
+    The members must be locked, and their obligations recomputed.
+    """
+    if not members:
+        return
+    query = (
+        select(Enrolment, CourseSession)
+        .join(CourseSession, CourseSession.id == Enrolment.session_id)
+        .where(Enrolment.member_id.in_(members), Enrolment.offer_id.is_(None))
+        .where(Enrolment.state == "enrolled")
+        .order_by(CourseSession.id)
+    )
+    for seat, course_session in session.execute(query.with_for_update()).all():
+        day = clock.day_of(seat.enrolled_at)
+        if day <= course_session.last_offer_day:
+            for offer in offer_seats(session, [not_none(seat.member_id)], course_session, day):
+                seat.offer_id = offer.id
 
 
 def list_not_restored(session: Session, members: Collection[UUID]) -> list[HistoryEntry]:

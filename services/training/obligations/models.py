@@ -218,7 +218,10 @@ class Obligation(Base):
         """Return whether the member is a merged duplicate, or the membership was corrected away.
 
         A correction raises the member's revision, and that of the obligations which still apply.
+        Leader education is void if its office was voided, or went back with an undone merge.
         """
+        if self.kind == LEADERS and member.office is None and not member.erased:
+            return True
         is_superseded = self.kind != LEADERS and self.revision < member.revision
         return member.merged or is_superseded
 

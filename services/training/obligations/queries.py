@@ -74,6 +74,14 @@ ERASED_CONDITION = exists().where(
 Lists leave these obligations out, because they would reveal the erased member's unit.
 """
 
+NEVER_OWED_CONDITION = and_(
+    Obligation.kind == LEADERS, Obligation.status == "cancelled", Obligation.due_on.is_(None)
+)
+"""SQL condition: the elected office that opened the obligation was not the member's after all.
+
+The row remains only so that its `version` goes on rising if the member is elected later.
+"""
+
 
 UnitAccessCheck = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
@@ -121,6 +129,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
         ~ERASED_CONDITION,
+        ~NEVER_OWED_CONDITION,
         *equality_filters(Obligation, query, "kind"),
     )
     if query.status is not None:

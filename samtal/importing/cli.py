@@ -11,6 +11,9 @@ import click
 
 from infra import config
 from infra.programme.tree import KINDS
+from infra.tables.errors import TableError
+from infra.tables.fields import types_of
+from infra.tables.tables import read
 from infra.validation.schema import schema_of
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes
 from samtal.importing.importer import Importer
@@ -31,9 +34,6 @@ from samtal.importing.shared_steps import (
 from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
 from services.membership.importing.files.header_guesses import header_test
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.fields import types_of
-from services.membership.importing.spreadsheets.tables import read
 from services.training.completions.schemas import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}

@@ -9,6 +9,7 @@ import click
 import orjson
 from rich.table import Table as RichTable
 
+from infra.tables.tables import Table
 from samtal.terminal import stdout_console
 from services.membership.importing.files.columns import (
     Columns,
@@ -17,7 +18,6 @@ from services.membership.importing.files.columns import (
     with_name_parts,
 )
 from services.membership.importing.files.header_guesses import propose_columns
-from services.membership.importing.spreadsheets.tables import Table
 
 PREVIEW_ROWS = 10
 

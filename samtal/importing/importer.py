@@ -11,15 +11,15 @@ import click
 from infra.core.chunks import in_chunks
 from infra.core.errors import Invalid, describe_errors, invalid
 from infra.programme.tree import KINDS, ROOT
+from infra.tables.cells import DateOrder, restore
+from infra.tables.fields import convert
+from infra.tables.rejects import header_line, rejected_line
+from infra.tables.tables import Row, Table
 from samtal.client import Client, Refused, Unreachable
 from samtal.importing.summary import Summary
 from samtal.importing.upload import PURPOSE
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.unit_names import UnitNames
-from services.membership.importing.spreadsheets.cells import DateOrder, restore
-from services.membership.importing.spreadsheets.fields import convert
-from services.membership.importing.spreadsheets.rejects import header_line, rejected_line
-from services.membership.importing.spreadsheets.tables import Row, Table
 
 BATCH_SIZE = 1000
 

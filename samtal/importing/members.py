@@ -19,6 +19,7 @@ import click
 
 from infra import config
 from infra.programme.tree import ROOT
+from infra.tables.tables import Layout
 from samtal.client import Client, Json
 from samtal.importing.answers import (
     ask_open_questions,
@@ -49,7 +50,6 @@ from services.membership.importing.files.columns import (
     SKIPPED,
     check_columns,
 )
-from services.membership.importing.spreadsheets.tables import Layout
 
 
 class UnconfirmedChange(NamedTuple):

@@ -7,8 +7,8 @@ from typing import Any
 
 import click
 
-from services.membership.importing.spreadsheets.cells import DateOrder
-from services.membership.importing.spreadsheets.tables import Layout
+from infra.tables.cells import DateOrder
+from infra.tables.tables import Layout
 
 EXISTING_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 Command = Callable[..., Any]

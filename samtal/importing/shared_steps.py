@@ -6,6 +6,7 @@ from collections.abc import Collection
 import click
 
 from infra import config
+from infra.tables.cells import UNCLEAR_ORDER, restore_unit_code
 from samtal.client import Client
 from samtal.demo.separation import check_not_demo
 from samtal.importing.options import (
@@ -13,7 +14,6 @@ from samtal.importing.options import (
 )
 from samtal.importing.summary import Summary
 from services.membership.importing.files.unit_names import UnitNames
-from services.membership.importing.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
 from services.membership.member_details.member import HOME_KINDS
 
 

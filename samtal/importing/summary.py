@@ -3,7 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from services.membership.importing.spreadsheets.lists import MAX_LISTED, name_rows
+from infra.tables.lists import MAX_LISTED, name_rows
 
 
 @dataclass

@@ -10,11 +10,11 @@ import click
 
 from infra.core.ids import new_id
 from infra.programme.current import PROGRAMME
+from infra.tables.errors import TableError
+from infra.tables.tables import Layout
 from samtal.client import Client, Json, Refused, Unreachable
 from samtal.importing.summary import Summary
 from samtal.terminal import progress
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.tables import Layout
 
 POLL_SECONDS = 0.2
 PURPOSE = {"X-Purpose": "Import of a register"}

@@ -13,11 +13,11 @@ import click
 from infra.core.ids import new_id
 from infra.programme.current import PROGRAMME
 from infra.programme.names import fill_names
+from infra.tables.cells import restore_unit_code
 from samtal.client import Client, Json
 from samtal.terminal import say
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
-from services.membership.importing.spreadsheets.cells import restore_unit_code
 from services.membership.member_details.member import HOME_KINDS
 
 SCOPES = (

@@ -2,7 +2,7 @@
 
 `pieces` stores the file and `use_cases` the uploader's choices, and `background` does the rest:
 
-1. Read. `spreadsheets` finds the table, and `files` turns each of its rows into the values of a
+1. Read. `infra.tables` finds the table, and `files` turns each of its rows into the values of a
    `RegisterRow`, with a `Finding` for every doubtful cell. Neither sees the register's members.
 2. Preview. `preview` and `chunks` pass the rows, a chunk at a time, through `rows.pipeline`, which
    matches each row and then creates or updates its member. The preview rolls those changes back,

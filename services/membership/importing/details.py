@@ -10,8 +10,8 @@ Once the file is read, `table` describes its columns. For a preview, the uploade
 
 from typing import Any, TypedDict
 
+from infra.tables.rejects import PROBLEM_COLUMN
 from services.membership.importing.files.columns import SKIPPED, Columns
-from services.membership.importing.spreadsheets.rejects import PROBLEM_COLUMN
 from services.membership.importing.totals import Totals
 
 

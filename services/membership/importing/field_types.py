@@ -11,10 +11,10 @@ from typing import Any
 from uuid import UUID
 
 from infra.programme.current import PROGRAMME
+from infra.tables.fields import types_of
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import load, schema_of
 from services.membership.importing.register_row import RegisterRow, RowRole
-from services.membership.importing.spreadsheets.fields import types_of
 from services.membership.member_details.member import SIDE_ORGANISATIONS
 from services.membership.member_details.schemas import UnionRequest
 

@@ -6,12 +6,12 @@ from uuid import UUID
 from sqlalchemy import select
 
 from infra.database.queries import subtree_condition
+from infra.tables.tables import Row
 from services.membership.importing.absences import absent_condition
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.details import chosen_columns
 from services.membership.importing.files.columns import fields_of_row
 from services.membership.importing.findings import Finding, ask
-from services.membership.importing.spreadsheets.tables import Row
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.importing.totals import add_row, id_of
 from services.membership.member_details.member import Member

@@ -13,6 +13,8 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.security.caller import Caller
+from infra.tables.rejects import header_line, rejected_line
+from infra.tables.tables import Row
 from infra.validation.query_strings import Paging
 from services.membership.importing import schemas
 from services.membership.importing.details import Details, chosen_columns
@@ -23,8 +25,6 @@ from services.membership.importing.findings import SKIP
 from services.membership.importing.models import Import
 from services.membership.importing.register_row import RowStatus
 from services.membership.importing.rows.appointments import ROLE_QUESTIONS
-from services.membership.importing.spreadsheets.rejects import header_line, rejected_line
-from services.membership.importing.spreadsheets.tables import Row
 from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import id_of
 from services.membership.member_details.access_log import log_access

@@ -9,11 +9,11 @@ from marshmallow.validate import Length
 
 from infra.core.ids import new_id
 from infra.programme.current import PROGRAMME
+from infra.tables.errors import ProblemKind
 from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
 from services.membership.importing.files.table_description import MAX_COLUMNS
 from services.membership.importing.register_row import RowStatus
-from services.membership.importing.spreadsheets.errors import ProblemKind
 
 MAX_FILE_BYTES = 30_000_000
 PART_BYTES = 1_500_000

@@ -24,6 +24,7 @@ from infra.localisation.texts import TEXTS
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
+from infra.tables.errors import TableError
 from services.membership.importing import schemas
 from services.membership.importing.details import Details, chosen_columns
 from services.membership.importing.files.columns import SKIPPED, check_columns
@@ -31,7 +32,6 @@ from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import Import, rights_of
 from services.membership.importing.register_row import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES
-from services.membership.importing.spreadsheets.errors import TableError
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

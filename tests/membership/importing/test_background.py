@@ -49,6 +49,7 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.register.updates import update_member
 from services.membership.roles.endings import end_role
 from services.membership.roles.models import HeldRole
+from tests.infra.tables.spreadsheets import SAVED
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     JOINED,
@@ -59,7 +60,6 @@ from tests.membership.factories.members import (
     seed_member,
 )
 from tests.membership.factories.uploads import HEADER, OPERATOR, Stored, Upload, appoint, line
-from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 
 pytestmark = pytest.mark.slow
 

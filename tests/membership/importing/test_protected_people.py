@@ -20,9 +20,9 @@ from services.membership.importing.memory import recall
 from services.membership.importing.pieces import ImportPiece
 from services.membership.importing.stored_rows import ImportRow
 from services.membership.member_details.vault import Vault
+from tests.infra.tables.spreadsheets import write
 from tests.membership.factories.members import count_members
 from tests.membership.factories.uploads import OPERATOR, Upload
-from tests.membership.importing.spreadsheets.spreadsheets import write
 
 pytestmark = pytest.mark.slow
 

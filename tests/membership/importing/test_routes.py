@@ -24,8 +24,8 @@ from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 from services.membership.register.fees.fee_lists import FEES_SCOPE
 from services.membership.service import MembershipService
+from tests.infra.tables.spreadsheets import SAVED
 from tests.membership.client import Client
-from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 from tests.support.process import eventually
 from tests.support.uploads import WAIT_SECONDS, Uploader
 

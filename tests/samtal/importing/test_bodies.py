@@ -3,10 +3,10 @@
 import pytest
 
 from infra.core.errors import Invalid
+from infra.tables.fields import types_of
 from infra.validation.schema import schema_of
 from samtal.importing.importer import build_body
 from services.campaign.conversations.schemas import ConversationRequest
-from services.membership.importing.spreadsheets.fields import types_of
 
 CONVERSATION = types_of(schema_of(ConversationRequest))
 

@@ -6,11 +6,11 @@ import click
 import pytest
 from click.testing import CliRunner, Result
 
+from infra.tables.errors import TableError
+from infra.tables.tables import Table, read
 from samtal.importing.columns import choose_columns, column_notes
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.header_guesses import header_test
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.tables import Table, read
 
 FIELDS = ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"]
 REGISTER = (

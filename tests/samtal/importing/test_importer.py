@@ -10,9 +10,9 @@ from stdnum.luhn import calc_check_digit
 
 from infra.localisation import clock
 from samtal.importing.upload import Upload
+from tests.infra.tables.spreadsheets import SAVED
 from tests.membership.factories.exports import EXAMPLES, Export
 from tests.membership.factories.uploads import REGISTER
-from tests.membership.importing.spreadsheets.spreadsheets import SAVED
 from tests.samtal.in_process import operate
 from tests.support.process import ServiceProcess, eventually
 

@@ -1,7 +1,7 @@
 """Tests that the import summary accounts for every rejected row."""
 
+from infra.tables.lists import MAX_LISTED, name_rows
 from samtal.importing.summary import Summary
-from services.membership.importing.spreadsheets.lists import MAX_LISTED, name_rows
 
 
 def test_rejected_rows_are_grouped_by_reason() -> None:

@@ -3,10 +3,10 @@
 import re
 from itertools import islice
 
+from infra.tables.errors import TableError
+from infra.tables.sheets import MAX_HEADER_ROW, Sheet
 from services.membership.importing.files.header_guesses import header_test
 from services.membership.importing.files.spellings import WORDS, fold_words
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, Sheet
 
 START_BYTES = 2000
 

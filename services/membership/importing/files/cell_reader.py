@@ -7,12 +7,12 @@ example, "deceased" under "Remarks" or a debt under "Balance" leads to a questio
 from collections.abc import Mapping
 
 from infra.localisation.country.countries import HOME_COUNTRY
+from infra.tables.tables import Row
 from services.membership.importing.files.columns import SKIPPED, Columns, headers_of
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.meanings import MEANING_FIELDS, find_exemption
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.spellings import WORDS, fold_header
-from services.membership.importing.spreadsheets.tables import Row
 
 PLACE_FIELDS = ("unit", "association", "roles", "role_unit")
 """The fields that depend on the row's unit, and are therefore not read by `Cells`."""

@@ -6,9 +6,9 @@ For example, {"E-mail": "email", "Shoe size": SKIPPED} imports one of two column
 from collections.abc import Collection, Mapping
 from itertools import combinations
 
+from infra.tables.errors import TableError
+from infra.tables.tables import Row
 from services.membership.importing.files.meanings import MEANING_FIELDS
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.tables import Row
 
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""

@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 
 from infra.localisation import clock
 from infra.localisation.texts import CATALOGUES
-from services.membership.importing.spreadsheets.cells import SERIAL_DAY, TIME, iso_day
+from infra.tables.cells import SERIAL_DAY, TIME, iso_day
 
 SERIAL_ZERO = date(1899, 12, 30)
 """The day from which spreadsheets count their serial dates."""

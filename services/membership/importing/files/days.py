@@ -13,6 +13,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import date
 
+from infra.tables.cells import ISO_DAY, plain_number
 from services.membership.importing.files.date_formats import (
     Day,
     read_in_each_order,
@@ -20,7 +21,6 @@ from services.membership.importing.files.date_formats import (
     shape_of,
 )
 from services.membership.importing.findings import Finding, ask
-from services.membership.importing.spreadsheets.cells import ISO_DAY, plain_number
 
 FIRST_YEAR = 1900
 

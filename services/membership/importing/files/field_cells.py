@@ -11,6 +11,8 @@ from marshmallow import ValidationError
 
 from infra.localisation import clock
 from infra.localisation.country.countries import find_country
+from infra.tables.cells import restore
+from infra.tables.fields import convert
 from infra.validation.partial_dates import with_precision
 from infra.validation.schema import schema_of
 from services.membership.importing.field_types import FIELD_TYPES
@@ -20,8 +22,6 @@ from services.membership.importing.files.days import Days
 from services.membership.importing.files.spellings import WORDS, fold_words
 from services.membership.importing.findings import Finding
 from services.membership.importing.register_row import RegisterRow
-from services.membership.importing.spreadsheets.cells import restore
-from services.membership.importing.spreadsheets.fields import convert
 from services.membership.member_details.schemas import UnionRequest
 
 FIELDS = schema_of(RegisterRow).fields | {

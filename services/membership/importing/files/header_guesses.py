@@ -17,6 +17,8 @@ from rapidfuzz import fuzz, process
 
 from infra.localisation.texts import CATALOGUES
 from infra.programme.current import PROGRAMME
+from infra.tables.rejects import PROBLEM_COLUMN
+from infra.tables.sheets import IsHeader
 from services.membership.importing.files.columns import (
     NAME_PARTS,
     SKIPPED,
@@ -25,8 +27,6 @@ from services.membership.importing.files.columns import (
     with_name_parts,
 )
 from services.membership.importing.files.spellings import WORDS, expand, fold_header, fold_words
-from services.membership.importing.spreadsheets.rejects import PROBLEM_COLUMN
-from services.membership.importing.spreadsheets.sheets import IsHeader
 
 _HEADER_FILE = tomllib.loads(Path(__file__).with_name("headers.toml").read_text("utf-8"))
 

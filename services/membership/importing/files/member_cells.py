@@ -18,6 +18,7 @@ from marshmallow import ValidationError
 
 from infra.core.errors import Invalid
 from infra.localisation import clock
+from infra.tables.cells import restore
 from infra.validation.partial_dates import first_day
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.fee_cells import FeeCells
@@ -30,7 +31,6 @@ from services.membership.importing.files.spellings import WORDS, fold_words
 from services.membership.importing.files.status_cells import StatusCells
 from services.membership.importing.findings import SKIP, Finding, ask_and_record
 from services.membership.importing.register_row import DEPARTURE_FIELDS
-from services.membership.importing.spreadsheets.cells import restore
 
 OFTEN_EMPTY = (
     "left_on",

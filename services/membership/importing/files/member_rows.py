@@ -20,6 +20,8 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from infra.core.errors import describe_errors
+from infra.tables.tables import HAS_MORE_CELLS, Row, Table
+from infra.tables.workbooks import HIDDEN_ROW
 from infra.validation.partial_dates import first_day
 from services.membership.importing.field_types import DATE_FIELDS
 from services.membership.importing.files.cell_reader import PLACE_FIELDS, CellReader
@@ -34,8 +36,6 @@ from services.membership.importing.files.role_cells import Role, RoleCells
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.findings import Finding, Rejected
 from services.membership.importing.register_row import DEPARTURE_FIELDS, MEMBER_KEYS
-from services.membership.importing.spreadsheets.tables import HAS_MORE_CELLS, Row, Table
-from services.membership.importing.spreadsheets.workbooks import HIDDEN_ROW
 from services.membership.member_details.name_words import fold_name
 
 MAX_DITTO_CHARACTERS = 6

@@ -18,6 +18,11 @@ from itertools import count
 from typing import NamedTuple
 
 from infra.programme.current import PROGRAMME
+from infra.tables.cells import (
+    ERROR_VALUE,
+    plain_number,
+    restore_unit_code,
+)
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.files.unit_names import OtherUnit, Unit, UnitNames
 from services.membership.importing.files.unit_spellings import (
@@ -30,11 +35,6 @@ from services.membership.importing.files.unit_spellings import (
 )
 from services.membership.importing.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.register_row import LOCAL_KINDS
-from services.membership.importing.spreadsheets.cells import (
-    ERROR_VALUE,
-    plain_number,
-    restore_unit_code,
-)
 from services.membership.member_details.member import HOME_KINDS
 
 CREATE = "create"

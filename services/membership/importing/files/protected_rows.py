@@ -22,6 +22,10 @@ from typing import Any, TypedDict
 
 import orjson
 
+from infra.tables.cells import clean
+from infra.tables.errors import TableError
+from infra.tables.lists import list_runs
+from infra.tables.sheets import Sheet
 from services.membership.importing.files.protection_mentions import (
     UNDERSTOOD,
     Mentions,
@@ -31,10 +35,6 @@ from services.membership.importing.files.protection_mentions import (
 )
 from services.membership.importing.files.sheet_rows import RowId, find_other_rows
 from services.membership.importing.findings import Finding, ask
-from services.membership.importing.spreadsheets.cells import clean
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.lists import list_runs
-from services.membership.importing.spreadsheets.sheets import Sheet
 
 DROPPED = (
     "The person has protected personal details, so the row was dropped. Their branch keeps the "

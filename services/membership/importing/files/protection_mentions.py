@@ -25,11 +25,11 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import NamedTuple
 
+from infra.tables.cells import clean
+from infra.tables.sheets import MAX_HEADER_ROW, Sheet
 from services.membership.importing.files.sheet_rows import RowId, SheetRow, all_rows, read_rows
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.findings import MAX_DETAIL_CHARACTERS
-from services.membership.importing.spreadsheets.cells import clean
-from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, Sheet
 from services.membership.member_details.name_words import typed_words
 
 PROTECTION = re.compile(WORDS["protection"].pattern)

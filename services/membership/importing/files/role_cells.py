@@ -21,12 +21,12 @@ from typing import Any
 from rapidfuzz import fuzz, process
 
 from infra.programme.current import PROGRAMME
+from infra.tables.cells import restore_unit_code
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import ROLES, WORDS, fold_words
 from services.membership.importing.files.unit_spellings import is_same_unit_name
 from services.membership.importing.findings import SKIP, Finding, ask
 from services.membership.importing.register_row import should_have_one_holder
-from services.membership.importing.spreadsheets.cells import restore_unit_code
 
 OTHER_ROLE = "elected_office"
 """The role used for an unrecognised title in an imported file. It grants no permissions."""

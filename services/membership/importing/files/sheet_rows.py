@@ -18,17 +18,17 @@ from functools import lru_cache
 from itertools import chain, combinations, islice, repeat
 from typing import Literal, NamedTuple
 
-from services.membership.importing.files.columns import NAME_PARTS
-from services.membership.importing.files.header_guesses import HEADERS, header_test, propose_columns
-from services.membership.importing.files.spellings import WORDS
-from services.membership.importing.spreadsheets.cells import clean, plain_number
-from services.membership.importing.spreadsheets.header_rows import (
+from infra.tables.cells import clean, plain_number
+from infra.tables.header_rows import (
     MIN_KNOWN_COLUMNS,
     PERSONAL_VALUE,
     Header,
     find_header,
 )
-from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, Sheet
+from infra.tables.sheets import MAX_HEADER_ROW, Sheet
+from services.membership.importing.files.columns import NAME_PARTS
+from services.membership.importing.files.header_guesses import HEADERS, header_test, propose_columns
+from services.membership.importing.files.spellings import WORDS
 from services.membership.member_details.name_words import typed_words
 
 FIELDS = [field for field in HEADERS if field not in NAME_PARTS]

@@ -5,11 +5,11 @@ It also refuses a table that is empty or too large.
 
 from typing import Any
 
+from infra.tables.errors import TableError
+from infra.tables.lists import name_rows
+from infra.tables.tables import IS_HEADER, IS_TOTAL, Table
 from services.membership.importing.files.column_values import judge_columns
 from services.membership.importing.files.columns import Columns
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.lists import name_rows
-from services.membership.importing.spreadsheets.tables import IS_HEADER, IS_TOTAL, Table
 
 MAX_ROWS = 200_000
 MAX_COLUMNS = 500

@@ -12,6 +12,7 @@ from typing import Any
 
 from rapidfuzz import fuzz, process
 
+from infra.tables.lists import list_some
 from services.membership.importing.files.unit_spellings import (
     fold_unit_name,
     may_mean,
@@ -20,7 +21,6 @@ from services.membership.importing.files.unit_spellings import (
     stem_as_kind,
     without_accents,
 )
-from services.membership.importing.spreadsheets.lists import list_some
 
 Unit = Mapping[str, Any]
 

@@ -8,9 +8,9 @@ from collections.abc import Callable, Sequence
 
 from infra.localisation.country.countries import find_country
 from infra.programme.vocabulary import SOURCES
+from infra.tables.cells import ISO_DAY
 from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.spellings import LANGUAGES, WORDS, fold_words
-from services.membership.importing.spreadsheets.cells import ISO_DAY
 
 Test = Callable[[str], object]
 

@@ -25,7 +25,7 @@ from datetime import date
 from infra.localisation.country.phones import describe_formats
 from infra.core.errors import Invalid
 from infra.formats import ical
-from services.membership.importing.spreadsheets.cells import restore
+from infra.tables.cells import restore
 from infra.validation.schema import load
 from services.access.pages import files
 from infra.localisation.country.contact_detection import find_contact_details

@@ -5,8 +5,8 @@ Sara Dold is protected and Bo Berg is not. `test_protected_people` takes files t
 
 import pytest
 
+from infra.tables.sheets import Sheet
 from services.membership.importing.files.protected_rows import ScreenedFile
-from services.membership.importing.spreadsheets.sheets import Sheet
 
 HEADER = "Medlemsnr;Namn;Kommun;Info"
 SARA = "17;Sara Dold;Malmö;"

@@ -3,9 +3,9 @@
 import pytest
 
 from infra.localisation.country.phones import normalise_phone
-from services.membership.importing.spreadsheets import tables
-from services.membership.importing.spreadsheets.cells import DateOrder, clean, iso_day, restore
-from tests.membership.importing.spreadsheets.spreadsheets import SAVED
+from infra.tables import tables
+from infra.tables.cells import DateOrder, clean, iso_day, restore
+from tests.infra.tables.spreadsheets import SAVED
 
 
 @pytest.mark.parametrize(

@@ -5,10 +5,10 @@ import re
 from collections.abc import Iterator
 from itertools import islice
 
-from services.membership.importing.spreadsheets.cells import clean
-from services.membership.importing.spreadsheets.encodings import detect_encoding
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.sheets import (
+from infra.tables.cells import clean
+from infra.tables.encodings import detect_encoding
+from infra.tables.errors import TableError
+from infra.tables.sheets import (
     MAX_HEADER_ROW,
     File,
     IsHeader,

@@ -7,13 +7,13 @@ from zipfile import ZipFile
 import pytest
 from xlsxwriter import Workbook
 
+from infra.tables import tables
+from infra.tables.errors import TableError
+from infra.tables.tables import Layout, Table
+from infra.tables.workbooks import HIDDEN_ROW, NO_MARKUP
 from services.membership.importing.files.header_guesses import header_test
-from services.membership.importing.spreadsheets import tables
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.tables import Layout, Table
-from services.membership.importing.spreadsheets.workbooks import HIDDEN_ROW, NO_MARKUP
-from tests.membership.importing.spreadsheets import spreadsheets
-from tests.membership.importing.spreadsheets.spreadsheets import SAVED
+from tests.infra.tables import spreadsheets
+from tests.infra.tables.spreadsheets import SAVED
 
 DAY = date(2024, 3, 1)
 IS_HEADER = header_test(["id", "name", "unit", "personal_number", "joined_on", "phone"], {})

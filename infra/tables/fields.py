@@ -5,13 +5,13 @@ from typing import Any
 
 from marshmallow import Schema, fields
 
-from infra.validation.fields import IsoDate, StrictBool, StrictInt
-from infra.validation.partial_dates import PartialDay
-from services.membership.importing.spreadsheets.cells import (
+from infra.tables.cells import (
     DateOrder,
     iso_day,
     plain_number,
 )
+from infra.validation.fields import IsoDate, StrictBool, StrictInt
+from infra.validation.partial_dates import PartialDay
 
 TYPES = {
     StrictInt: "integer",

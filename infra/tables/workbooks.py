@@ -9,10 +9,10 @@ from zipfile import BadZipFile
 
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum
 
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.lists import list_some
-from services.membership.importing.spreadsheets.sheets import File, Sheet, column_letters
-from services.membership.importing.spreadsheets.workbook_markup import Markup, read_markup
+from infra.tables.errors import TableError
+from infra.tables.lists import list_some
+from infra.tables.sheets import File, Sheet, column_letters
+from infra.tables.workbook_markup import Markup, read_markup
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """The bytes that ZIP and legacy Excel files begin with, used to recognise a workbook."""

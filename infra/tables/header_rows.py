@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from itertools import islice
 from typing import NamedTuple
 
-from services.membership.importing.spreadsheets.cells import clean
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.sheets import MAX_HEADER_ROW, File, IsHeader, Sheet
+from infra.tables.cells import clean
+from infra.tables.errors import TableError
+from infra.tables.sheets import MAX_HEADER_ROW, File, IsHeader, Sheet
 
 MIN_KNOWN_COLUMNS = 2
 """How many known column names a row needs to be recognised as the header.

@@ -1,8 +1,8 @@
 """Writes the notes that tell the uploader which parts of a file are not imported, or are hidden."""
 
-from services.membership.importing.spreadsheets.cells import clean
-from services.membership.importing.spreadsheets.lists import name_rows
-from services.membership.importing.spreadsheets.sheets import Sheet, column_letters
+from infra.tables.cells import clean
+from infra.tables.lists import name_rows
+from infra.tables.sheets import Sheet, column_letters
 
 
 def sheet_notes(chosen: Sheet, sheets: list[Sheet]) -> list[str]:

@@ -5,8 +5,8 @@ import codecs
 from charset_normalizer import from_bytes
 
 from infra.localisation.texts import TEXTS
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.sheets import File
+from infra.tables.errors import TableError
+from infra.tables.sheets import File
 
 OLD_ENCODINGS = ["cp1252", "mac_roman", "cp850"]
 """Legacy encodings in which Excel saves CSV, for Windows, Macintosh and MS-DOS."""

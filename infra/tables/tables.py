@@ -11,18 +11,18 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import NamedTuple
 
-from services.membership.importing.spreadsheets.cells import clean
-from services.membership.importing.spreadsheets.csv_files import read_csv
-from services.membership.importing.spreadsheets.errors import TableError
-from services.membership.importing.spreadsheets.header_rows import (
+from infra.tables.cells import clean
+from infra.tables.csv_files import read_csv
+from infra.tables.errors import TableError
+from infra.tables.header_rows import (
     MIN_KNOWN_COLUMNS,
     PERSONAL_VALUE,
     check_no_records_above,
     find_header,
 )
-from services.membership.importing.spreadsheets.notes import cell_notes, sheet_notes
-from services.membership.importing.spreadsheets.sheets import File, IsHeader, Sheet
-from services.membership.importing.spreadsheets.workbooks import is_workbook, read_workbook
+from infra.tables.notes import cell_notes, sheet_notes
+from infra.tables.sheets import File, IsHeader, Sheet
+from infra.tables.workbooks import is_workbook, read_workbook
 
 TOTAL = re.compile(
     r"(?:(?:del|total)?summa|s:a|antal|(?:sub|grand )?totalt?)\b.*|.* totalt?[: 0-9]*",

@@ -10,6 +10,7 @@
  *     last               the last *tap*: a press of a button that made one or more reports. Only this tap can be
  *                        undone. `ids` are its reports, and the first of them also identifies the tap.
  *     arena              where the volunteer last talked to people, such as "workplace", for the form to preselect
+ *     voided             by day, how many conversations an officer had voided when the server last said
  *     refused, remarks   notices about entries that the server rejected. See `noteRejection`.
  *
  * A *change* is plain data, such as `{type: "select", door: "1.2.1"}`, so it can be applied to whatever log is stored
@@ -32,6 +33,15 @@ export const EMPTY_LOG = {
   refused: [],
   remarks: [],
   applied: [],
+};
+
+/** The fields that make a log forget the volunteer's choices, and make the page ask for an area by itself again. */
+export const NEW_EVENING = {
+  last: null,
+  arena: undefined,
+  areaRequest: undefined,
+  hasAsked: false,
+  askedAt: undefined,
 };
 
 const REMEMBERED_CHANGES = 100;
@@ -187,7 +197,8 @@ function setTopics({ last, queue }, { tapId, topics }) {
  * @param {Log} log
  * @param {Changes["settle"]} change
  */
-function settle(log, { results }) {
+function settle(log, { results, voided = [], ended_assignments: ended = [] }) {
+  const hasCounted = Boolean(log.day);
   for (const result of results) {
     const entry = log.queue.find(({ body }) => body.id === result.id);
     if (!entry) continue;
@@ -212,6 +223,38 @@ function settle(log, { results }) {
     const hasLostArea = cause === "taken_back" || cause === "unit_closed";
     if (hasLostArea) endArea(log, { assignmentId: entry.body.assignment_id });
   }
+  const voidedCount = subtractVoided(log, voided, hasCounted);
+  if (voidedCount) {
+    addRemark(log, "not_counted", "voided", voidedCount);
+    // A tap that arrived earlier may be among the voided ones, and there is then nothing to undo.
+    const arrivedNow = results.some(({ id }) => id === log.last?.ids[0]);
+    if (log.last?.isSent && !arrivedNow) log.last = null;
+  }
+  const lost = ended.find(({ id }) => id === log.area?.assignment_id);
+  if (!lost) return;
+  endArea(log, { assignmentId: lost.id });
+  // With any other reason, the volunteer has given the area back.
+  if (!lost.release_reason) addRemark(log, "area_lost", "taken_back");
+  if (lost.release_reason === "mistake") addRemark(log, "area_lost", voidedCount ? "taken_back" : "voided");
+}
+
+/**
+ * Takes the conversations that an officer has voided since the last response out of the count, and returns their number.
+ * @param {Log} log
+ * @param {NonNullable<Changes["settle"]["voided"]>} sums They only grow, so a lower one is from an overtaken response.
+ * @param {boolean} hasCounted False for a new log, which has never counted what was voided before it began.
+ */
+function subtractVoided(log, sums, hasCounted) {
+  let total = 0;
+  for (const { day, conversations } of sums) {
+    const added = conversations - (log.voided?.[day] ?? 0);
+    if (added <= 0) continue;
+    log.voided = { ...log.voided, [day]: conversations };
+    if (!hasCounted) continue;
+    total += added;
+    if (day === log.day) log.count = Math.max(0, log.count - added);
+  }
+  return total;
 }
 
 /**
@@ -261,13 +304,13 @@ function noteRejection(log, { body, conversations, day }, cause) {
  * Adds a remark, which is a notice with a counter, such as "The area had been taken back. 3 doors were not recorded."
  * @param {Log} log
  * @param {Remark["effect"]} effect
- * @param {Cause} cause
+ * @param {Remark["cause"]} cause
  */
-function addRemark(log, effect, cause) {
+function addRemark(log, effect, cause, count = 1) {
   const id = `${effect} ${cause}`;
   const remark = log.remarks.find((earlier) => earlier.id === id);
-  if (remark) remark.count += 1;
-  else log.remarks.push({ id, effect, cause, count: 1 });
+  if (remark) remark.count += count;
+  else log.remarks.push({ id, effect, cause, count });
 }
 
 /**
@@ -305,9 +348,13 @@ const RULES = {
     // An unanswered request is kept and repeated, so that the phone is not given two areas.
     log.areaRequest ??= request;
   },
-  receiveArea(log, { area }) {
+  beginEvening(log) {
+    Object.assign(log, NEW_EVENING);
+  },
+  receiveArea(log, { area, at }) {
     log.areaRequest = undefined;
-    log.hasAsked = true; // The page asks for an area by itself only once.
+    log.hasAsked = true; // The page asks for an area by itself only once an evening.
+    log.askedAt = at;
     // If another tab got the area first, it may have reported doors since.
     log.area ??= area;
   },

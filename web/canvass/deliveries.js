@@ -66,8 +66,8 @@ export async function sendBeforeLeaving() {
  * @param {Item[]} items
  * @param {Campaign["PhoneReportsResponse"]} response
  */
-async function settle(items, { results }) {
+async function settle(items, { results, voided, ended_assignments }) {
   // Something else may have responded, such as a Wi-Fi's sign-in page.
   if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new ServiceUnavailableError();
-  await updateLog({ type: "settle", results });
+  await updateLog({ type: "settle", results, voided, ended_assignments });
 }

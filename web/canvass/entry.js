@@ -22,7 +22,9 @@ export async function enterCanvass(open, previous) {
   const session = await open(id);
   // `difference` is the offset between the server's clock and the phone's, and is not known yet.
   await saveState("session", { ...session, difference: 0 });
-  if (storedSession && storedSession.unit !== session.unit) await forgetPreviousUnit();
+  // The stored session does not know if its canvass was ended early, so the server's word comes first.
+  const earlier = previous ?? storedSession;
+  if (earlier) await leaveCanvass(earlier, session, Boolean(previous && "ended" in previous && !previous.ended));
   location.replace(publicPaths.volunteer);
   return new Promise(() => {});
 }
@@ -33,16 +35,21 @@ async function noteWithdrawal() {
   await saveState("log", { remarks: [{ id: "withdrawn", cause: "withdrawn", effect: "unsent_lost", count: 1 }] });
 }
 
-/** Forgets the day's count and the area. What the volunteer has yet to send, or to be told, stays. */
-async function forgetPreviousUnit() {
-  /** @param {Partial<import("./types.js").Log>} [log] */
-  const keepUnfinished = (log) => ({
-    queue: log?.queue ?? [],
-    refused: log?.refused ?? [],
-    remarks: log?.remarks ?? [],
-  });
+/**
+ * Makes the phone begin a canvass as it began its first. What the volunteer has yet to send, or to be told, stays. So do
+ * the day's count within a unit, and the area of a canvass that is still on.
+ * @param {Access["SessionResponse"]} earlier
+ * @param {Access["SessionResponse"]} session
+ * @param {boolean} isEarlierOn
+ */
+async function leaveCanvass(earlier, session, isEarlierOn) {
+  const isSameUnit = earlier.unit === session.unit;
+  if (isSameUnit && earlier.until === session.until) return;
+  const { NEW_EVENING } = await import("./changes.js");
+  const keepsArea = isSameUnit && isEarlierOn;
+  const forgotten = { ...NEW_EVENING, ...(!keepsArea && { area: null }), ...(!isSameUnit && { day: "", count: 0 }) };
   // The volunteer's page says so if the database does not work.
-  await updateState("log", keepUnfinished).catch(() => {});
+  await updateState("log", (log) => ({ ...log, ...forgotten })).catch(() => {});
 }
 
 /** Sends the reports of the last session, which need its token. Returns how many are left. */

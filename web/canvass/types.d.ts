@@ -62,11 +62,11 @@ export type Tap = {
 /** Conversations that the server refused. */
 export type RefusedReport = { id: string; arena: Arena; count: number; day: string; cause: Cause };
 
-/** Any other refusal, of `count` items. */
+/** Any other refusal of `count` items, or something that an officer has done. */
 export type Remark = {
   id: string;
-  effect: "door_lost" | "without_door" | "not_undone" | "unsent_lost";
-  cause: Cause | "withdrawn";
+  effect: "door_lost" | "without_door" | "not_undone" | "unsent_lost" | "area_lost" | "not_counted";
+  cause: Cause | "withdrawn" | "voided";
   count: number;
 };
 
@@ -81,6 +81,10 @@ export type Log = {
   areaRequest?: Campaign["HandOutRequest"];
   /** Whether the first request for an area, which the page makes by itself, has had a response. */
   hasAsked?: boolean;
+  /** When a request for an area last had a response, by the server's clock. */
+  askedAt?: number;
+  /** By day, the conversations that an officer has voided, and that `count` leaves out. */
+  voided?: Record<string, number>;
   arena?: Arena;
   refused: RefusedReport[];
   remarks: Remark[];
@@ -95,11 +99,12 @@ export type Changes = {
   undo: { tapId: string; isOwnTap: boolean; voids: Entry[]; repeats: Entry[] };
   setTopics: { tapId: string; topics: string[] };
   markSent: { tapId: string };
-  settle: { results: Result[] };
+  settle: { results: Result[] } & Partial<Pick<Campaign["PhoneReportsResponse"], "voided" | "ended_assignments">>;
   select: { door: string };
   dismiss: { noticeId: string };
   askForArea: { request: Campaign["HandOutRequest"] };
-  receiveArea: { area: Area | null };
+  receiveArea: { area: Area | null; at: number };
+  beginEvening: object;
   endArea: { assignmentId?: string | null };
 };
 export type Change = { [Type in keyof Changes]: { type: Type } & Changes[Type] }[keyof Changes];

@@ -18,16 +18,18 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, Integer, case, exists, func, select
+from sqlalchemy import ColumnElement, ForeignKey, Integer, case, column, exists, func, select, table
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
-from services.campaign.areas.models import Area, AreaAssignment, Door
+from services.campaign.areas.models import RETURN_LATER, Area, AreaAssignment, Door
 
 ASSIGNMENT_IN_ROUND_CONDITION = (AreaAssignment.area_id == Area.id) & (
     AreaAssignment.round == Area.round
 )
 COUNTS = ("doors", "reached", "conversations")
+# The model cannot be imported, because its module needs this one.
+TALLIES = table("tally", column("assignment_id"), column(RETURN_LATER), column("voided_at"))
 
 
 def area_status(since: datetime) -> ColumnElement[str]:
@@ -92,14 +94,35 @@ def round_size() -> ColumnElement[int | None]:
 
 
 def doors_left_in_round() -> ColumnElement[int]:
-    """SQL for an area's unvisited doors. Outer join `AreaRound` on CURRENT_ROUND_CONDITION.
+    """SQL for the doors that are unvisited, or that a volunteer is to come back to.
 
-    A round has no `AreaRound` row until its first report, and all the area's doors are then left.
+    Outer join `AreaRound` on CURRENT_ROUND_CONDITION. A round has no `AreaRound` row until its
+    first report, and all the area's doors are then left.
     """
     knocked = func.coalesce(AreaRound.doors, 0)
-    unvisited = round_size() - knocked
+    left = round_size() - knocked + _doors_to_return_to()
     # Tallies can count a door twice, so more doors can be knocked on than the round has.
-    return case((unvisited < 0, 0), else_=unvisited)
+    return case((left < 0, 0), else_=left)
+
+
+def _doors_to_return_to() -> ColumnElement[int]:
+    """SQL for the doors with the outcome `return_later` in an area's current round.
+
+    A tally names no door, so its door stays in this number. The second visit instead adds to the
+    doors knocked on, which has the same effect on the doors left.
+    """
+    listed = select(func.count().cast(Integer)).where(
+        Door.area_id == Area.id,
+        Door.round == Area.round,
+        Door.ordinal.is_not(None),
+        Door.outcome == RETURN_LATER,
+    )
+    tallied = select(func.coalesce(func.sum(TALLIES.c.return_later), 0).cast(Integer)).where(
+        ASSIGNMENT_IN_ROUND_CONDITION,
+        TALLIES.c.assignment_id == AreaAssignment.id,
+        TALLIES.c.voided_at.is_(None),
+    )
+    return listed.correlate(Area).scalar_subquery() + tallied.correlate(Area).scalar_subquery()
 
 
 class RoundProgress(NamedTuple):

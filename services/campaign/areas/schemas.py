@@ -78,8 +78,9 @@ class RoundResponse:
 class UnitProgressResponse:
     """The door-knocking progress of a unit. `free`, `assigned` and `done` count areas by status.
 
-    `doors_left` is the number of doors not yet visited in the areas' current rounds. `uncounted` is
-    the number of areas whose doors nobody has counted, and which the door totals leave out.
+    `doors_left` is the number of doors not yet visited in the areas' current rounds, plus those to
+    come back to. `uncounted` is the number of areas whose doors nobody has counted, and which the
+    door totals leave out.
     """
 
     unit: UnitCode

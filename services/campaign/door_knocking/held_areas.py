@@ -18,7 +18,7 @@ from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from infra.validation.schema import from_attributes
 from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.events import MODES
-from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.models import RELEASE_REASONS, Area, AreaAssignment
 from services.campaign.areas.queries import active_assignment_condition, campaigns_of
 from services.campaign.areas.schemas import MAX_LISTED_DOORS, DoorResponse, Entrances, GeoPolygon
 from services.campaign.areas.summaries import AreaSummary
@@ -69,6 +69,25 @@ class HeldAreasQuery:
     """Selects the volunteer whose areas are listed. The default is the token's subject."""
 
     assignee: Annotated[str | None, ImpersonalText(max_length=64)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndedAssignment:
+    """An assignment that was released early. `release_reason` is null if it was taken back."""
+
+    id: UUID
+    release_reason: Annotated[str | None, ChoiceField(*RELEASE_REASONS)]
+
+
+def list_ended_assignments(session: Session, assignee: str) -> list[EndedAssignment]:
+    """Return the volunteer's assignments that have ended, although their time has not run out."""
+    query = select(AreaAssignment.id, AreaAssignment.release_reason).where(
+        AreaAssignment.assignee == assignee,
+        AreaAssignment.ended_at.is_not(None),
+        AreaAssignment.until > clock.now(),
+    )
+    rows = session.execute(query.order_by(AreaAssignment.id))
+    return [from_attributes(EndedAssignment, row) for row in rows]
 
 
 def list_held_areas(

@@ -55,6 +55,7 @@ from services.campaign.door_knocking import void
 from services.campaign.door_knocking.canvass_campaigns import with_canvass_campaign
 from services.campaign.door_knocking.device_void import VoidedDay, is_withdrawn, list_voided_days
 from services.campaign.door_knocking.door_conversations import VISIT_SEED
+from services.campaign.door_knocking.held_areas import EndedAssignment, list_ended_assignments
 from services.campaign.door_knocking.limits import DailyLimits
 from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
 from services.campaign.door_knocking.tallies import Tally, log_tally
@@ -132,6 +133,8 @@ class PhoneReportsResponse(BatchResponse):
     """The result for each item, in request order, and the totals by status."""
 
     results: Sequence[PhoneReportResult]
+    ended_assignments: Sequence[EndedAssignment]
+    """The caller's assignments that have ended early, whose areas the phone must stop showing."""
     voided: Sequence[VoidedDay]
     """The caller's conversations of the last eight days that an officer has voided."""
 
@@ -177,14 +180,16 @@ class PhoneQueue:
         ]
 
     def add_details(self, response: BatchResponse) -> PhoneReportsResponse:
-        """Return the response with each stored item's details, and with the officers' voids."""
+        """Return the response with each stored item's details, and with what officers have done."""
         results = [
             PhoneReportResult(**vars(result), **details)
             for result, details in zip(response.results, self._details, strict=True)
         ]
         with self._database.read_only() as session:
             voided = list_voided_days(session, self._caller.subject)
-        return PhoneReportsResponse(**{**vars(response), "results": results}, voided=voided)
+            ended = list_ended_assignments(session, self._caller.subject)
+        fields = {**vars(response), "results": results}
+        return PhoneReportsResponse(**fields, ended_assignments=ended, voided=voided)
 
     def _store_item(self, report: PhoneReport, details: dict[str, Any]) -> CreateResult[_Effect]:
         """Store or refuse an item, and write the further fields of its result to `details`."""

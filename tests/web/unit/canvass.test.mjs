@@ -67,3 +67,45 @@ test("report whose undo is refused counts again", () => {
   assert.equal(countOn(log, DAY), 1);
   assert.equal(log.remarks[0].effect, "not_undone");
 });
+
+const STORED = { status: "created", conversations: 1, day: DAY };
+const withNews = (news) => ({ ...settle(STORED), ...news });
+const remarksIn = ({ remarks }) => remarks.map(({ id, count }) => `${id} ${count}`);
+
+for (const [reason, remarks] of [
+  [null, ["area_lost taken_back 1"]],
+  ["mistake", ["area_lost voided 1"]],
+  ["unfinished", []],
+])
+  test(`area that was released with the reason ${reason} is forgotten`, () => {
+    const news = withNews({ ended_assignments: [{ id: "a", release_reason: reason }] });
+    const log = apply(START, tap("A"), news, news);
+    assert.equal(log.area, null);
+    assert.deepEqual(remarksIn(log), remarks);
+  });
+
+test("end of an earlier assignment leaves the area alone", () => {
+  const log = apply(START, tap("A"), withNews({ ended_assignments: [{ id: "b", release_reason: null }] }));
+  assert.equal(log.area.assignment_id, "a");
+  assert.deepEqual(log.remarks, []);
+});
+
+test("voided conversations leave their own day's count once, in any order of responses", () => {
+  const voided = (today) =>
+    withNews({
+      voided: [
+        { day: "2026-05-03", conversations: 6 },
+        { day: DAY, conversations: today },
+      ],
+    });
+  const log = apply({ ...START, day: DAY, count: 5 }, tap("A"), voided(4), voided(2), voided(4));
+  assert.equal(countOn(log, DAY), 2);
+  assert.deepEqual(remarksIn(log), ["not_counted voided 10"]);
+});
+
+test("new log does not subtract what was voided before it began", () => {
+  const news = withNews({ voided: [{ day: DAY, conversations: 4 }] });
+  const log = apply(START, tap("A"), news, news);
+  assert.equal(countOn(log, DAY), 1);
+  assert.deepEqual(log.remarks, []);
+});

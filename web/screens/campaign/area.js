@@ -9,9 +9,9 @@
  *     assigned    a phone has it, until the time runs out or it is released
  *     done        a volunteer has marked it as finished, even if doors are left
  *
- * `door_count` is all the area's doors, and `doors_left` those not yet knocked on in this round. Both are null if nobody
- * has counted the doors. Each of the `rounds` counts the `doors` knocked on, those `reached` (somebody opened), and the
- * `conversations`.
+ * `door_count` is all the area's doors, and `doors_left` those to knock on or come back to in this round. Both are null
+ * if nobody has counted the doors. Each of the `rounds` counts the `doors` knocked on, those `reached` (somebody opened),
+ * and the `conversations`.
  */
 
 /** @import { Screen } from "../../types.js" */

@@ -3,7 +3,7 @@
  *
  * An area is a set of doors for one volunteer, and a round is one pass through it. In its current `round`, an area is
  * "free", "assigned" to a volunteer's phone (volunteers have no accounts), or marked as "done", even if doors are left.
- * `door_count` is all its doors, and `doors_left` those not yet knocked on in this round. Both are null if nobody has
+ * `door_count` is all its doors, and `doors_left` those still to knock on in this round. Both are null if nobody has
  * counted the doors.
  *
  * A canvass is one occasion of door-knocking. An officer starts it here, volunteers join it by a QR code, and it is on

@@ -63,7 +63,13 @@ export async function claimArea(session) {
  * Stores the server's answer, and clears `log.areaRequest`, so that the next `claimArea` makes a new request.
  * @param {Area | null} area
  */
-const receiveArea = (area) => updateLog({ type: "receiveArea", area });
+const receiveArea = (area) => updateLog({ type: "receiveArea", area, at: serverNow() });
+
+/** One link can last for days. Once any area that the phone has asked for has expired, a new evening begins. */
+export async function beginEveningIfDue() {
+  const isDue = !log.area && serverNow() - (log.askedAt ?? Infinity) >= MAX_ASSIGNMENT_MS;
+  if (isDue) await updateLog({ type: "beginEvening" });
+}
 
 /**
  * The session gives access to one *canvass*, an occasion of door-knocking. The request is for an area of the canvass's
@@ -122,23 +128,22 @@ function toStoredArea(response) {
  * Returns whether the volunteer is done. If doors may be left it asks them, since they may not get the area back.
  * @param {Area} area
  */
-export function confirmDone({ doors: knocked, door_count: total }) {
+export function confirmDone({ doors: knocked, door_count: total, later }) {
   if (!total) return confirm(t("area.leave"));
-  const count = total - knocked;
+  const count = total - knocked + later.length;
   return count <= 0 || confirm(t("area.doors_left", { count }));
 }
 
 /**
- * Gives the area back. With named doors left it is "unfinished", and goes to the next volunteer. A tally does not say
- * which doors are left, so the volunteer's word that it is "done" is accepted.
+ * Gives the area back. With named doors left, also to come back to, it is "unfinished", and goes to the next volunteer.
+ * A tally does not say which doors are left, so the volunteer's word that it is "done" is accepted.
  * @param {Area} area
  */
 export async function releaseArea({ assignment_id: assignmentId }) {
   // Send the stored reports first. If the server rejects one, its door may be open again, or the area may be gone.
   await sendQueue(storeSession);
   if (log.area?.assignment_id !== assignmentId) return;
-  const { mode, doors: knocked, door_count: total } = log.area;
-  const hasNamedDoorsLeft = mode === "visits" && knocked < (total ?? 0);
+  const hasNamedDoorsLeft = log.area.open.length + log.area.later.length > 0;
   await postRelease(log.area, hasNamedDoorsLeft ? "unfinished" : "done");
   await updateLog({ type: "endArea", assignmentId });
 }
@@ -195,6 +200,7 @@ export const renderAreaSummary = (area) => html`
     <h2>${area.name}</h2>
     ${renderKnockedDoors(area)}
   </div>
+  ${area.later.length ? html`<p>${t("area.later", { count: area.later.length })}</p>` : nothing}
   ${area.polygon ? renderOutline([area.polygon], t("area.outline")) : nothing}
   ${area.polygon && !area.entrances.length ? renderMapLink(area.polygon) : nothing}
   ${area.mode === "tally" && area.entrances.length ? renderAddresses(area) : nothing}

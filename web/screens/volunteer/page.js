@@ -30,7 +30,14 @@ import { dayOf } from "../../canvass/time.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { refreshCampaign, renderCanvassAdvice } from "./advice.js";
-import { claimArea, confirmDone, releaseArea, renderAreaSummary, renderOutcomeButtons } from "./area.js";
+import {
+  beginEveningIfDue,
+  claimArea,
+  confirmDone,
+  releaseArea,
+  renderAreaSummary,
+  renderOutcomeButtons,
+} from "./area.js";
 import { refreshBoardAnswer, renderLatestBoardAnswer } from "./board_answer.js";
 import { renderAfterConversation, renderReportForm } from "./conversations.js";
 import { renderHeader } from "./menu.js";
@@ -68,6 +75,11 @@ const FORGET_AFTER_MS = 30 * 24 * 3600_000;
  * @type {{arena: Arena, count: number}}
  */
 const form = { arena: "door", count: 1 };
+/**
+ * The end of the canvass in which the form was filled in.
+ * @type {string | undefined}
+ */
+let formUntil;
 /** Whether the volunteer has left their area's doors for the form. */
 let isElsewhere = false;
 let lastTapAt = 0;
@@ -85,7 +97,17 @@ const hasCanvassEnded = (session) => serverNow() >= Date.parse(session.until);
 /** Whether the browser lets the page store nothing, as on an iPhone in Lockdown Mode. */
 const hasNoDatabase = () => storageStatus === "missing";
 
+/** A tab that has stayed open since an earlier canvass must not keep the choices that the volunteer made then. */
+function resetFormInNewCanvass() {
+  const until = status.session?.until;
+  if (until === formUntil) return;
+  formUntil = until;
+  Object.assign(form, { arena: log.arena ?? "door", count: 1 });
+  isElsewhere = false;
+}
+
 function rerender() {
+  resetFormInNewCanvass();
   if (!status.session && status.access === "closed") location.replace("/start");
   else render(renderPage(), document.body);
   // A reload would discard a proposal that is being written, and a hidden page may still be sending.
@@ -281,7 +303,7 @@ async function restoreSession() {
   }
 }
 
-/** Asks for an area on the first visit, so that the volunteer need not, and repeats a request that had no response. */
+/** Asks for an evening's first area, so that the volunteer need not, and repeats a request that had no response. */
 async function claimFirstArea() {
   const { session, access } = status;
   if (access !== "open" || !session || hasCanvassEnded(session)) return;
@@ -296,7 +318,7 @@ async function start() {
   // First, render what the phone has stored.
   await restoreSession();
   await forgetExpiredArea();
-  form.arena = log.arena ?? form.arena;
+  if (status.session && !hasCanvassEnded(status.session)) await beginEveningIfDue();
   awaitsFirstContact = !status.session?.seen_at;
   // With poor coverage, the volunteer must still be able to report.
   setTimeout(stopAwaitingFirstContact, FIRST_CONTACT_WAIT_MS);

@@ -105,6 +105,10 @@ async function catchUpWithOtherTabs() {
   const { session } = status;
   const isSameCanvass = storedSession?.unit === session?.unit && storedSession?.until === session?.until;
   if (storedSession && !isSameCanvass && status.access !== "withdrawn") {
+    // The line may be slow, so the new canvass is shown at once. Nothing is sent in the normal way with the old token.
+    status.session = { ...storedSession, difference: session?.difference ?? storedSession.difference };
+    status.access = "unknown";
+    rerender();
     await renewToken().then(storeSession).catch(noteFailure);
   }
   rerender();

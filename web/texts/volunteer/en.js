@@ -37,6 +37,7 @@ export default {
   "area.get": "Get an area",
   "area.progress": "{doors} of {door_count} doors",
   "area.knocked": { one: "{count} door knocked", other: "{count} doors knocked" },
+  "area.later": "{count} to come back to",
   "area.outline": "The area's border",
   "area.map": "See the streets in OpenStreetMap",
   "area.leave": "Are you done with the whole area?",
@@ -64,11 +65,17 @@ export default {
   "cause.daily_limit":
     "A phone can report at most 300 conversations a day, and make 1,000 reports. Ask whoever leads the canvass for help.",
   "cause.withdrawn": "This phone's previous access was withdrawn.",
+  "cause.voided": "Whoever leads the canvass has voided reports from this phone.",
   "cause.other": "The server did not accept the report.",
   "effect.door_lost": { one: "{count} door was not recorded.", other: "{count} doors were not recorded." },
   "effect.without_door": {
     one: "{count} conversation counts all the same, but without its door.",
     other: "{count} conversations count all the same, but without their doors.",
+  },
+  "effect.area_lost": "Do not knock on more doors in the area.",
+  "effect.not_counted": {
+    one: "{count} conversation no longer counts.",
+    other: "{count} conversations no longer count.",
   },
   "effect.unsent_lost": "Reports that had not been sent do not count.",
   "effect.not_undone": {

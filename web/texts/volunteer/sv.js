@@ -37,6 +37,7 @@ export default {
   "area.get": "Hämta område",
   "area.progress": "{doors} av {door_count} dörrar",
   "area.knocked": { one: "{count} dörr knackad", other: "{count} dörrar knackade" },
+  "area.later": "{count} att komma tillbaka till",
   "area.outline": "Områdets gräns",
   "area.map": "Se gatorna i OpenStreetMap",
   "area.leave": "Är du klar med hela området?",
@@ -64,12 +65,15 @@ export default {
   "cause.daily_limit":
     "En telefon kan rapportera högst 300 samtal om dagen och göra 1 000 rapporter. Be den som leder dörrknackningen om hjälp.",
   "cause.withdrawn": "Telefonens förra åtkomst stängdes av.",
+  "cause.voided": "Den som leder dörrknackningen har strukit rapporter från den här telefonen.",
   "cause.other": "Servern tog inte emot rapporten.",
   "effect.door_lost": { one: "{count} dörr registrerades inte.", other: "{count} dörrar registrerades inte." },
   "effect.without_door": {
     one: "{count} samtal räknas ändå, men utan dörr.",
     other: "{count} samtal räknas ändå, men utan dörr.",
   },
+  "effect.area_lost": "Knacka inte på fler dörrar i området.",
+  "effect.not_counted": "{count} samtal räknas inte längre.",
   "effect.unsent_lost": "Rapporter som inte hade skickats räknas inte.",
   "effect.not_undone": {
     one: "{count} rapport gick inte att ångra och räknas fortfarande.",

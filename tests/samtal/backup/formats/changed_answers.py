@@ -18,6 +18,7 @@ CHANGED: dict[int, dict[str, str]] = {
         "membership GET */export transfers": "they include `later_transfers`",
         "membership GET /fees items.revision": "it is a hash of columns that have changed",
         "membership GET /members*[ .]revision": "the same",
+        "campaign GET /areas* *doors_left": "it includes the doors to come back to",
     },
     2: {
         "membership GET */export *latest_departure*": "somebody who has never left has none",

@@ -1,7 +1,5 @@
 /**
- * Stores the *log* of a volunteer's phone in IndexedDB, where all tabs share it. The log is the state of their
- * door-knocking: the `queue` of unsent reports, the day's count, the area, and the `last` tap. A *tap* is a press of a
- * button that made one or more reports. `last.ids` are their ids, and the first of them also identifies the tap.
+ * Stores the *log* of a volunteer's phone, which `changes.js` explains, in IndexedDB, where all tabs share it.
  *
  * The log is modified only by *changes*, which are plain objects. This tab has two copies of it:
  *

@@ -2,13 +2,7 @@
  * Claims, shows and gives back a volunteer's *area*: a set of doors to knock on, which the server assigns to one
  * volunteer at a time. `entrances` lists its buildings' street doors, each with an address and the doors behind it.
  *
- * A *report* tells the server what happened at the doors. In the `mode` "visits" the volunteer reports each listed door
- * by name. In the mode "tally" doors are only counted. `area.doors` is how many have been knocked on, and `door_count`
- * is how many there are, if known.
- *
- * `log` is not a logger, but the state that the phone stores and its tabs share, and `updateLog` changes it.
- * `sendAsPhone` makes a request with the phone's access token. If it has to renew the token first, it passes the new
- * session to `storeSession`.
+ * `canvass/changes.js` explains the `log` and the two modes.
  */
 
 import { ApiError, hasErrorCode, newId, sendAsPhone } from "../../api/requests.js";

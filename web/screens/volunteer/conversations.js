@@ -5,8 +5,6 @@
  *   know more. The code opens the local unit's public page, and carries the report's id, so that a sign-up there can be
  *   credited to the conversation.
  * - The form for conversations away from an area's doors. Their *arena* is where they took place.
- *
- * A *tap* is a press of a button that made a report. `shownLog` is the state that the phone stores and its tabs share.
  */
 
 import { isOwnTap, shownLog } from "../../canvass/queue.js";

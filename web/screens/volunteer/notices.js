@@ -1,12 +1,4 @@
-/**
- * The notices on the page where a volunteer reports doors and conversations. They are about:
- *
- * - The queue of `unsent` entries, which the phone stores until the server has answered. An entry is a report, or the
- *   cancellation of one, after an undo or a correction.
- * - Entries that the server has rejected, each for a `cause`.
- * - The phone's access, which the volunteer got by opening a link that is valid for one unit and until a certain time.
- *   `status.access` is "closed" if the phone is signed out, and "withdrawn" if an officer has shut it out.
- */
+/** The notices on the volunteer's page, about unsent entries, rejected entries and the phone's access. */
 
 import { storageStatus } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";

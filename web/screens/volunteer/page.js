@@ -7,9 +7,8 @@
  *
  * - `status` is what the server last said. Its `session` is the phone's access to the canvass. Its `access` is "open",
  *   "closed" (the volunteer must sign in again) or "withdrawn" (an officer has shut the phone out).
- * - `shownLog` is the state that the phone has stored: the `queue` of unsent reports, the day's count, the area, the
- *   `last` tap, and notices about conversations (`refused`) and other reports (`remarks`) that the server rejected.
- *   `log` is the same plus the changes that are still being stored. Actions use `log`, and rendering `shownLog`.
+ * - `shownLog` is what the phone has stored, as `canvass/changes.js` explains. `log` is the same plus the changes that
+ *   are still being stored. Actions use `log`, and rendering `shownLog`.
  */
 
 import { ApiError } from "../../api/requests.js";

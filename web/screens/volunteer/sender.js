@@ -2,10 +2,9 @@
  * Decides when a volunteer's phone sends the door-knocking reports that it has stored in `log.queue`, and tracks
  * whether the phone is online and signed in.
  *
- * A *tap* is a press of a button that made one or more reports. `ids` are its reports, and the first of them also
- * identifies the tap. A tap is normally sent after 5 seconds. A conversation at a door waits for 30 seconds, until its
- * `topicsUntil`, so that the volunteer can add what it was about, because a report cannot change once it is sent. Only
- * the last tap is ever held back.
+ * A tap is normally sent after 5 seconds. A conversation at a door waits for 30 seconds, until its `topicsUntil`, so
+ * that the volunteer can add what it was about, because a report cannot change once it is sent. Only the last tap is
+ * ever held back.
  *
  * The phone's *session* is its access to one canvass (an occasion of door-knocking), for a `unit` such as a branch, and
  * `until` a certain time. Requests need a token, which is valid for ten minutes.

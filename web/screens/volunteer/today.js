@@ -2,13 +2,7 @@
  * What the buttons on the volunteer's page do: report doors and conversations, undo, and choose topics. Each action
  * updates the `log`, which is the state that the phone stores, and resolves to a message for the volunteer, or to "".
  *
- * - `log.queue` has the unsent *entries*. An entry's `body` is for the server: a *report*, or a *void* that cancels an
- *   earlier report. Its `conversations` is what it adds to the day's count on the page: 1 for a conversation at a door,
- *   -1 for the void of that, and null if the phone does not know.
- * - `log.last` is the last *tap*, a press of a button that made one or more reports. Only this tap can be undone. `ids`
- *   are its reports, and the first of them also identifies the tap.
- * - `log.area` has the doors that are assigned to the volunteer `until` a certain time. In the mode "visits" a report
- *   names its door. In the mode "tally" doors are only counted.
+ * `canvass/changes.js` explains the log, its entries and taps.
  *
  * A door's *outcome* is "conversation", "no_answer", "return_later" or "declined". For privacy, the phone keeps only
  * the id of a door's report once the server has it. Correcting such a door, and undoing the correction, queues this:

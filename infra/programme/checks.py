@@ -37,6 +37,7 @@ def find_faults(programme: Programme) -> list[Fault]:
         _check_map,
         _check_levels,
         _check_units,
+        _check_leading_zeros,
         _check_roles,
         _check_obligations,
         check_goals,
@@ -156,6 +157,35 @@ def _check_units(programme: Programme) -> Iterator[Fault]:
         if successor and (kinds.get(successor) != unit.kind or successor in merged):
             message = f"Write the code of another {unit.kind} in this file, which is not merged."
             yield Fault(f"{unit.code}.merged_into", message, UNITS_FILE)
+
+
+def _check_leading_zeros(programme: Programme) -> Iterator[Fault]:
+    """Find the codes that a spreadsheet has taken for numbers, and so turned from 0114 into 114.
+
+    They are shorter than the level's other codes of digits, or than those in the map. Codes that
+    count from 1 are the organisation's own, and differ in length by nature.
+    """
+    for level in programme.levels:
+        units = [unit for unit in programme.units if unit.kind == level and not unit.merged_into]
+        codes = [unit.code for unit in units if unit.code.isdecimal()]
+        if not codes or "1" in codes:
+            continue
+        mapped = _codes_in_map(programme) if level == "branch" else []
+        length = max(len(code) for code in (*codes, *mapped) if code.isdecimal())
+        if short := [code for code in codes if len(code) < length]:
+            message = (
+                f"Seems to have lost a leading zero, as happens in a spreadsheet. Write "
+                f"{short[0].zfill(length)}, and give every {level}'s code {length} digits "
+                f"({len(short)} to correct). In a spreadsheet, format the column as text."
+            )
+            yield Fault(f"{short[0]}.code", message, UNITS_FILE)
+
+
+def _codes_in_map(programme: Programme) -> list[str]:
+    try:
+        return list(json.loads((programme.folder / "map.json").read_bytes())["paths"].keys())
+    except (OSError, ValueError, KeyError, TypeError, AttributeError):
+        return []  # The map is optional, and `_check_map` reports a faulty one.
 
 
 def _check_roles(programme: Programme) -> Iterator[Fault]:

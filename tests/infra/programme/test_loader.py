@@ -109,6 +109,38 @@ def test_semicolon_csv_from_excel_is_read(folder: Path) -> None:
     assert branch.latitude == 53.29
 
 
+def write_branches(folder: Path, *rows: str) -> None:
+    """Replace the units. Each row has a branch's code, a comma and its `merged_into`."""
+    above = ["name,kind,parent,code,merged_into", "All,party,,all,", "East,district,all,east,"]
+    branches = [f"Branch {number},branch,east,{row}" for number, row in enumerate(rows)]
+    (folder / CSV).write_text("\n".join([*above, *branches]), encoding="utf-8")
+
+
+def test_code_that_has_lost_its_zero_is_refused(folder: Path) -> None:
+    write_branches(folder, "114,", "115,", "1280,")
+
+    assert "114.code: Seems to have lost a leading zero" in refusal(folder)
+    assert "Write 0114, and give every branch's code 4 digits (2 to correct)" in refusal(folder)
+
+
+def test_map_shows_that_every_code_has_lost_its_zero(folder: Path) -> None:
+    write_branches(folder, "114,", "115,")
+    (folder / "map.json").write_text('{"width": 1, "height": 1, "paths": {"0114": "M0 0z"}}')
+
+    assert "Write 0114" in refusal(folder)
+
+
+@pytest.mark.parametrize(
+    "rows", [("1,", "2,", "10,"), ("0114,", "1280,", "north,"), ("114,0114", "0114,", "1280,")]
+)
+def test_counted_whole_and_merged_codes_have_lost_no_zero(
+    folder: Path, rows: tuple[str, ...]
+) -> None:
+    write_branches(folder, *rows)
+
+    assert len(load_programme(folder).units) == 5
+
+
 def test_other_encoding_names_excel_format(folder: Path) -> None:
     (folder / CSV).write_bytes("code,name,kind,parent\nall,Éire,party,\n".encode("cp1252"))
 

@@ -37,7 +37,8 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
     for content, reason in (
         (b"PK\x03\x04", "Packa upp zip-filen"),
         (borders(elsewhere), "inga valdistrikt i Torsås"),
-        (borders(misplaced), "EPSG:3006"),
+        (borders(misplaced), "med gränser i EPSG:3006"),
+        (borders(district("08340103", "Skäret", square(side=5))), "no part of 100 square metres"),
     ):
         send_file(page, content)
         expect(problem).to_contain_text(reason)
@@ -96,7 +97,8 @@ def test_district_without_addresses_shows_outline_and_no_total(
     sign_in(page, embedded, "programme_officer", unit)
     page.goto("/doors/districts")
     click(page, "Läs in gränser")
-    send_file(page, borders(district("08400101", "Öarna", square(), square(510_000))))
+    islands = [district("08400101", "Öarna", part) for part in (square(), square(510_000))]
+    send_file(page, borders(*islands))
     click(page, "Öppna: Öarna")
     click(page, "Gör ett område utan adresser")
     expect(page.get_by_text("Distriktet blev 2 områden")).to_be_visible()

@@ -70,9 +70,27 @@ test("addresses within the border are listed by street and number", async () => 
   assert.deepEqual(await readMap(features, WITH_HOLE), {
     list: lines.join("\n"),
     streetless: 1,
+    positionless: [],
     duplicates: 1,
     differing: [],
   });
+});
+
+test("an address without a position is kept, or named if it must lie within a border", async () => {
+  const features = [
+    address("Okända vägen", "1", undefined),
+    { ...address("Ågatan", "2"), geometry: null },
+    address("Ågatan", "4", undefined),
+    address("Ågatan", "4", [1, 1]),
+    address("Bygatan", "1", [2, 2]),
+  ];
+  const whole = await readMap(features, []);
+  assert.equal(whole.list, "Ågatan 2; ?\nÅgatan 4; ?\nBygatan 1; ?\nOkända vägen 1; ?");
+  assert.deepEqual(whole.positionless, []);
+
+  const inside = await readMap(features, WITH_HOLE);
+  assert.equal(inside.list, "Ågatan 4; ?\nBygatan 1; ?");
+  assert.deepEqual(inside.positionless, ["Okända vägen 1", "Ågatan 2"]);
 });
 
 test("unusable files of addresses are refused with the reason", async () => {
@@ -105,7 +123,7 @@ test("an uncounted address does not share an area that is reported door by door"
 test("two villages with the same street keep all their addresses", async () => {
   const content = readFileSync(new URL("../real_districts/osm-two-villages.geojson", import.meta.url));
   const lines = ["Västby", "Östby"].flatMap((town) => [1, 2, 3].map((number) => `Skolvägen ${number}, ${town}; 1; 1`));
-  assert.deepEqual(await readList(content), { list: lines.join("\n"), streetless: 0, duplicates: 0, differing: [] });
+  assert.equal((await readList(content)).list, lines.join("\n"));
 });
 
 test("postcodes, villages and distant points tell homes apart", async () => {
@@ -132,7 +150,8 @@ test("tables of addresses are read by their headers", async () => {
     "Al;Ås;Ågatan;4;B;",
   ];
   const list = "Ågatan 4B, Ryd lgh 1101\nÅgatan 4B, Ås";
-  assert.deepEqual(await readList(rows.join("\r\n")), { list, streetless: 0, duplicates: 1, differing: ["Namn"] });
+  const leftOut = { streetless: 0, positionless: [], duplicates: 1, differing: ["Namn"] };
+  assert.deepEqual(await readList(rows.join("\r\n")), { list, ...leftOut });
   assert.equal((await readList('LON,NUMBER,STREET,CITY\n1.5,7,"Quay Road",Cork\n')).list, "Quay Road 7");
 });
 

@@ -48,20 +48,48 @@ export async function openBorders(file, remembered) {
 }
 
 /**
+ * Returns the branch's districts. A district in several parts, such as islands, can have a feature for each.
  * @param {Table} table
  * @param {Branch} branch
  * @returns {Campaign["DistrictFeature"][]}
  */
 export function readBorders(table, branch) {
   const cell = cellReader(table, BORDERS_LAYOUT, ["code", "name"]);
-  const districts = [];
-  for (const [index, row] of table.rows.entries()) {
-    const code = cell(row, "code");
-    const name = cell(row, "name");
-    const { type, coordinates } = table.features?.[index]?.geometry ?? {};
-    if (code && name && coordinates) districts.push({ code, name, geometry: { type, coordinates } });
-  }
-  if (!districts.length)
+  const features = table.rows.map((row, index) => ({
+    code: cell(row, "code"),
+    name: cell(row, "name"),
+    parts: partsOf(table.features?.[index]?.geometry),
+  }));
+  if (!features.some(({ code, name, parts }) => code && name && parts.length))
     throw new ValidationError({ file: t("districts.no_districts", { source: electionSettings.source }) });
-  return pickDistrictsOfBranch(districts, branch);
+  const own = pickDistrictsOfBranch(features, branch);
+  const codes = new Set(own.map(({ code }) => code));
+  return [...codes].map((code) => joinFeatures(own.filter((feature) => feature.code === code)));
+}
+
+/**
+ * Returns the polygons of a GeoJSON geometry. A district without any is still imported, and is shown to lack a border.
+ * @param {any} geometry
+ * @returns {unknown[]}
+ */
+function partsOf(geometry) {
+  if (!Array.isArray(geometry?.coordinates)) return [];
+  if (geometry.type === "Polygon") return [geometry.coordinates];
+  return geometry.type === "MultiPolygon" ? geometry.coordinates : [];
+}
+
+/**
+ * Makes one district of the features that share a code. Throws ValidationError unless they give it exactly one name.
+ * @param {{code: string, name: string, parts: unknown[]}[]} features
+ * @returns {Campaign["DistrictFeature"]}
+ */
+function joinFeatures(features) {
+  const [{ code }] = features;
+  const names = [...new Set(features.map(({ name }) => name))].filter(Boolean);
+  if (!names.length) throw new ValidationError({ file: t("districts.no_name", { code }) });
+  if (names.length > 1)
+    throw new ValidationError({ file: t("districts.several_names", { code, names: listSome(names) }) });
+  // A repeated feature would give two areas on the same ground.
+  const distinctParts = new Map(features.flatMap(({ parts }) => parts).map((part) => [JSON.stringify(part), part]));
+  return { code, name: names[0], geometry: { type: "MultiPolygon", coordinates: [...distinctParts.values()] } };
 }

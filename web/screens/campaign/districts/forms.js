@@ -21,13 +21,10 @@ const { source } = electionSettings;
  * @param {{isReplacing: boolean}} options
  */
 export function openBordersForm(unit, { isReplacing }) {
-  const projection = programme.country.projection ?? "WGS 84";
-  const errorMessage = t("districts.bad_borders", { projection });
   const fileOptions = {
     accept: ".json,.geojson",
     hint: t("districts.file_hint"),
     apiNames: ["districts"],
-    errorMessage,
   };
   const read = (/** @type {Table} */ table) => readBorders(table, unit);
   const file = new MappedFile(unit.code, { name: "borders", layout: BORDERS_LAYOUT, open: openBorders, read });
@@ -39,12 +36,23 @@ export function openBordersForm(unit, { isReplacing }) {
       ${file.render(f, t("districts.file", { source }), fileOptions)}`,
     change: async () => {
       const body = { unit: unit.code, districts: await file.read() };
-      const { districts } = await put("/campaign/election-districts", { body });
+      const { districts } = await put("/campaign/election-districts", { body }).catch(rethrowAsProjectionError);
       const withoutBorder = districts.filter(({ borders }) => !borders.length).length;
       const borderNote = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";
       return file.remember({ successMessage: t("districts.created", { count: districts.length }) + borderNote });
     },
   });
+}
+
+/**
+ * Rethrows the error, as ValidationError if the borders have the wrong projection. The form quotes any other reason.
+ * @param {unknown} error
+ * @returns {never}
+ */
+function rethrowAsProjectionError(error) {
+  if (!(error instanceof ApiError) || error.more.problem !== "projection") throw error;
+  const projection = programme.country.projection ?? "WGS 84";
+  throw new ValidationError({ file: t("districts.other_projection", { projection }) });
 }
 
 /** @param {Unit} unit */

@@ -65,7 +65,7 @@ const hasSame = (a, b, part) => normaliseLocality(a.locality[part]) === normalis
  */
 function agree(a, b) {
   const isSameLocality = LOCALITY_PARTS.every((part) => !a.locality[part] || !b.locality[part] || hasSame(a, b, part));
-  const isFarApart = a.point.length > 0 && metresBetween(a.point, b.point) > MAX_METRES_APART;
+  const isFarApart = a.point.length > 0 && b.point.length > 0 && metresBetween(a.point, b.point) > MAX_METRES_APART;
   return isSameLocality && !isFarApart;
 }
 
@@ -89,13 +89,14 @@ export function groupEntrances(addresses) {
 }
 
 /**
- * Takes each part of the locality from the first row that has it.
+ * Takes the position, and each part of the locality, from the first row that has it.
  * @type {(rows: Address[]) => Entrance}
  */
 function mergeRows(rows) {
   const locality = { ...rows[0].locality };
   for (const part of LOCALITY_PARTS) locality[part] = rows.find((row) => row.locality[part])?.locality[part] ?? "";
-  return { ...rows[0], locality, rows, key: keyOf(rows[0]) };
+  const point = rows.find((row) => row.point.length)?.point ?? [];
+  return { ...rows[0], locality, point, rows, key: keyOf(rows[0]) };
 }
 
 /**
@@ -186,17 +187,21 @@ function groupStreets(entrances) {
 
 /**
  * Starts with the westernmost street, and follows each street with the one that begins nearest its end. Areas are cut
- * from the list in order, so short streets then share an area with their neighbours.
+ * from the list in order, so short streets then share an area with their neighbours. Streets without a position come last.
  * @param {Entrance[]} entrances
  */
 function orderByStreet(entrances) {
-  const remaining = groupStreets(entrances).sort(([a], [b]) => a.point[0] - b.point[0]);
-  const ordered = remaining.shift() ?? [];
+  const streets = groupStreets(entrances).map((street) => ({
+    street,
+    points: street.map(({ point }) => point).filter((point) => point.length),
+  }));
+  const remaining = streets.filter(({ points }) => points.length).sort((a, b) => a.points[0][0] - b.points[0][0]);
+  const ordered = remaining.splice(0, 1);
   while (remaining.length) {
-    const end = ordered[ordered.length - 1].point;
-    const distances = remaining.map(([first]) => metresBetween(end, first.point));
-    const [nearest] = remaining.splice(distances.indexOf(Math.min(...distances)), 1);
-    ordered.push(...nearest);
+    const [end] = ordered[ordered.length - 1].points.slice(-1);
+    const distances = remaining.map(({ points }) => metresBetween(end, points[0]));
+    ordered.push(...remaining.splice(distances.indexOf(Math.min(...distances)), 1));
   }
-  return ordered;
+  const positionless = streets.filter(({ points }) => !points.length);
+  return [...ordered, ...positionless].flatMap(({ street }) => street);
 }

@@ -42,6 +42,7 @@ const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
  * @typedef {object} FileContent
  * @property {string} list The text of the address list.
  * @property {number} streetless How many addresses were left out because they have no street.
+ * @property {string[]} positionless The addresses that were left out because nothing shows that they lie within the borders.
  * @property {number} duplicates How many were left out because they repeat another.
  * @property {string[]} differing The unused columns in which those duplicates differ, so that they may be separate homes.
  */
@@ -56,7 +57,8 @@ export function listAddresses(table, borders) {
   const isGeoJson = Boolean(table.features);
   const all = readRows(table);
   if (!all.some(({ street }) => street)) throw new ValidationError({ file: t("addresses.no_tags") });
-  const inside = isGeoJson && borders.length ? all.filter(createBorderTest(borders)) : all;
+  const isLimitedByBorders = isGeoJson && borders.length > 0;
+  const inside = isLimitedByBorders ? all.filter(createBorderTest(borders)) : all;
   const usable = inside.filter(({ street }) => street);
   if (!usable.length) throw new ValidationError({ file: t("addresses.none_inside", { count: all.length }) });
   const rowsByEntrance = groupEntrances(usable);
@@ -67,9 +69,22 @@ export function listAddresses(table, borders) {
   return {
     list: lines.join("\n"),
     streetless: inside.length - usable.length,
+    positionless: isLimitedByBorders ? listPositionless(all, inside) : [],
     duplicates: usable.length - lines.length,
     differing: findDifferingColumns(table, rowsByEntrance),
   };
+}
+
+/**
+ * Returns the addresses that have no position, unless another feature has placed the same address inside the borders.
+ * @param {Address[]} all
+ * @param {Address[]} inside
+ */
+function listPositionless(all, inside) {
+  const labelOf = (/** @type {Address} */ { street, number }) => `${street} ${number}`.trim();
+  const listed = new Set(inside.map(labelOf));
+  const labels = all.filter(({ street, point }) => street && !point.length).map(labelOf);
+  return [...new Set(labels)].filter((label) => !listed.has(label));
 }
 
 /**
@@ -165,9 +180,9 @@ function readAddress(text, row) {
  */
 function addressesOfFeature(address, feature) {
   // A building's coordinates are nested lists of points, so go down to the first point.
-  let point = feature?.geometry?.coordinates;
-  while (Array.isArray(point?.[0])) point = point[0];
-  if (!Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];
+  let corner = feature?.geometry?.coordinates;
+  while (Array.isArray(corner?.[0])) corner = corner[0];
+  const point = Number.isFinite(corner?.[0]) && Number.isFinite(corner[1]) ? corner : address.point;
   const tags = tagsOf(feature);
   const isRange = /[-–]/.test(address.number);
   const hasFlats = tags["building:flats"] > 1;
@@ -188,7 +203,9 @@ function createBorderTest(borders) {
   const [west, south, east, north] = boundsOfBorders(borders);
   const rings = borders.flatMap(({ coordinates }) => coordinates);
   const edges = rings.flatMap((ring) => ring.slice(1).map((end, index) => [...ring[index], ...end]));
-  return (/** @type {Address} */ { point: [x, y] }) => {
+  return (/** @type {Address} */ { point }) => {
+    if (!point.length) return false;
+    const [x, y] = point;
     if (x < west || x > east || y < south || y > north) return false;
     const crossed = edges.filter(([x1, y1, x2, y2]) => {
       const spansLatitude = y1 > y !== y2 > y;

@@ -40,6 +40,7 @@ import { listAddresses } from "./address_rows.js";
 import { fetchUnitAreas, importAddresses, separateKnown } from "./area_import.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 import { MappedFile } from "./mapped_file.js";
+import { listSome } from "./tables.js";
 
 /**
  * Where the form is opened from.
@@ -118,6 +119,15 @@ function renderStreetlessAlert(count) {
 }
 
 /**
+ * @param {string[]} addresses Those that were left out for having no position.
+ */
+function renderPositionlessAlert(addresses) {
+  if (!addresses.length) return nothing;
+  const text = t("addresses.positionless", { count: addresses.length, examples: listSome(addresses) });
+  return html`<p class="ds-alert" data-color="warning">${text}</p>`;
+}
+
+/**
  * @param {number} count How many addresses were left out for repeating another.
  * @param {string[]} differingColumns The file's unused columns in which the repeated rows differ.
  */
@@ -168,11 +178,11 @@ const readSize = (values) => ({
 
 class AddressForm {
   /**
-   * How many of the file's rows had no street, how many were duplicates, and the unused columns in which those differ.
+   * The file's rows that had no street or no position, or were duplicates, and the unused columns in which those differ.
    *
    * @type {Omit<FileContent, "list">}
    */
-  leftOutOfFile = { streetless: 0, duplicates: 0, differing: [] };
+  leftOutOfFile = { streetless: 0, positionless: [], duplicates: 0, differing: [] };
   /**
    * The areas that the unit has already, once they have loaded.
    *
@@ -234,12 +244,13 @@ class AddressForm {
   /** @param {Fields} fields */
   render(fields) {
     const addresses = parseListOrEmpty(fields.values);
-    const { streetless, duplicates, differing } = this.leftOutOfFile;
+    const { streetless, positionless, duplicates, differing } = this.leftOutOfFile;
     return html`
       ${this.renderNameField(fields)}
       ${this.renderFileField(fields)}
       ${fields.textarea("list", t("addresses.list"), { rows: 7, hint: renderListHint() })}
       ${renderStreetlessAlert(streetless)}
+      ${renderPositionlessAlert(positionless)}
       ${renderDuplicatesAlert(duplicates + countRepeatedFlats(addresses), differing)}
       ${this.renderDoubtfulQuestion(fields, addresses)}
       ${this.renderAreaOptions(fields, addresses)}

@@ -47,6 +47,11 @@ export default {
   "addresses.none": "Write at least one address.",
   "addresses.none_inside":
     "None of the file's addresses ({count}) lies within the border. Get a file for the right place, with longitude and latitude, or type the addresses.",
+  "addresses.positionless": {
+    one: "{count} address in the file has no position, and is not in the list. Add it if it lies within the border: {examples}",
+    other:
+      "{count} addresses in the file have no position, and are not in the list. Add those that lie within the border: {examples}",
+  },
   "addresses.preview": "Entrances: {entrances}. Doors: {doors}. Areas: {areas}.",
   "addresses.preview_known": "Left out, since they are in an area already: {count}.",
   "addresses.preview_unknown": "Addresses: {entrances}. Doors: unknown. Areas: {areas}.",
@@ -138,8 +143,6 @@ export default {
   "districts.potential_about":
     "Possible votes estimate how many votes you could gain if those who stayed at home in the last election voted like their neighbours. If 400 people did not vote and you got 30% of the votes, there are 120 possible votes.",
   "districts.without_areas": "Districts that already have areas are not suggested.",
-  "districts.bad_borders":
-    "The districts cannot be imported. Use the file as it was published, with borders in {projection} or in longitude and latitude.",
   "districts.bad_results": "The file's figures do not add up. Use the file with numbers of votes, as it was published.",
   "districts.begin": "Where to begin",
   "districts.category": "The row's party or category",
@@ -187,6 +190,11 @@ export default {
   "districts.read": "Import",
   "districts.read_borders": "Import borders",
   "districts.read_results": "Import results",
+  "districts.no_name": "District {code} has no name in the file. Use the file as it was published.",
+  "districts.other_projection":
+    "The borders lie outside the country, or have another projection. Use the file as it was published, with borders in {projection} or in longitude and latitude.",
+  "districts.several_names":
+    "The code {code} has several names in the file: {names}. Use a file that has only one election.",
   "districts.refused": "The border of {count} of them was unusable.",
   "districts.replaces":
     "The file replaces the districts. If it has other districts, the election results are deleted too. Your areas are kept.",

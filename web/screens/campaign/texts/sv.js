@@ -45,6 +45,11 @@ export default {
   "addresses.none": "Skriv minst en adress.",
   "addresses.none_inside":
     "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, med longitud och latitud, eller skriv adresserna.",
+  "addresses.positionless": {
+    one: "{count} adress i filen saknar position och står inte i listan. Lägg till den om den ligger innanför gränsen: {examples}",
+    other:
+      "{count} adresser i filen saknar position och står inte i listan. Lägg till dem som ligger innanför gränsen: {examples}",
+  },
   "addresses.preview": "Portar: {entrances}. Dörrar: {doors}. Områden: {areas}.",
   "addresses.preview_known": "Tas inte med, eftersom de redan finns i ett område: {count}.",
   "addresses.preview_unknown": "Adresser: {entrances}. Dörrar: okänt antal. Områden: {areas}.",
@@ -136,8 +141,6 @@ export default {
   "districts.potential_about":
     "Möjliga röster är en uppskattning av hur många röster ni kan vinna om de som stannade hemma i förra valet röstar som sina grannar. Om 400 personer inte röstade och ni fick 30 % av rösterna finns det 120 möjliga röster.",
   "districts.without_areas": "Distrikt som redan har områden föreslås inte.",
-  "districts.bad_borders":
-    "Distrikten går inte att läsa in. Använd filen som den publicerades, med gränser i {projection} eller i longitud och latitud.",
   "districts.bad_results": "Filens röstetal går inte ihop. Använd filen med antal röster, som den publicerades.",
   "districts.begin": "Var ska ni börja?",
   "districts.category": "Radens parti eller kategori",
@@ -180,6 +183,10 @@ export default {
   "districts.read": "Läs in",
   "districts.read_borders": "Läs in gränser",
   "districts.read_results": "Läs in valresultat",
+  "districts.no_name": "Distrikt {code} saknar namn i filen. Använd filen som den publicerades.",
+  "districts.other_projection":
+    "Gränserna ligger utanför landet eller har en annan projektion. Använd filen som den publicerades, med gränser i {projection} eller i longitud och latitud.",
+  "districts.several_names": "Koden {code} har flera namn i filen: {names}. Använd en fil som bara har ett val.",
   "districts.refused": "För {count} av dem gick gränsen inte att använda.",
   "districts.replaces":
     "Filen ersätter distrikten. Har den andra distrikt försvinner valresultatet också. Era områden finns kvar.",

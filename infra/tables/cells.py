@@ -30,6 +30,11 @@ QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")
 ERROR_VALUE = re.compile(r"#+|#N/A|#[A-ZÅÄÖ/0]+[!?]|(?:Err|Fel):[0-9]{3}")
 SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]+")
 FORMATTED_NUMBER = re.compile(r"([0-9]+|[1-9][0-9]{0,2}(?: [0-9]{3})+)(?:[.,]00?)?")
+COUNT = re.compile(
+    r"(?P<digits>-?[0-9]{1,18}"
+    r"|-?[1-9][0-9]{0,2}(?P<mark>[ ,.'’])[0-9]{3}(?:(?P=mark)[0-9]{3}){0,4})"
+    r"(?:(?!(?P=mark))[.,]00?)?"
+)
 NUMBER_FIELDS = ("personal_number", "member_number", "recruited_by", "phone", "unit")
 
 TIME = r"(?:[ T][0-9]{1,2}[:.][0-9:.]+(?: ?[AP]M)?)?"
@@ -81,6 +86,16 @@ def plain_number(text: str) -> str:
     """Strip number formatting, so `1 280,00` becomes `1280`. Other text is unchanged."""
     match = FORMATTED_NUMBER.fullmatch(text)
     return match[1].replace(" ", "") if match else text
+
+
+def whole_number(text: str) -> int:
+    """Read a count such as `2.0`, `1 280` or `1,280`. Raises ValueError for other text.
+
+    A count has no decimals, so a comma or a point before three digits separates thousands.
+    """
+    if not (match := COUNT.fullmatch(text)):
+        raise ValueError("Not a whole number.")
+    return int(re.sub("[^-0-9]", "", match["digits"]))
 
 
 def restore_unit_code(text: str) -> str:

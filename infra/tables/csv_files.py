@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import islice
 
 from infra.tables.cells import clean
-from infra.tables.encodings import detect_encoding
+from infra.tables.encodings import detect_encoding, usual_name
 from infra.tables.errors import TableError
 from infra.tables.sheets import (
     MAX_HEADER_ROW,
@@ -45,11 +45,14 @@ def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
             )
         declared = DELIMITER_LINE.fullmatch(start[0]) if start else None
         delimiter = declared[1] if declared else _choose_delimiter(start, is_header)
-        return Sheet("", read_rows, problems=_check_quotes(path, read_rows(), delimiter))
+        problems = _check_quotes(path, read_rows(), delimiter)
+        return Sheet("", read_rows, problems=problems, encoding=usual_name(encoding))
     except LookupError as error:
         raise TableError("encoding", f"There is no encoding {encoding}. Try cp1252.") from error
     except UnicodeError as error:
-        raise TableError("encoding", f"{path.name} is not in {encoding}.") from error
+        raise TableError(
+            "encoding", f"{path.name} is not in {encoding}. Save it as .xlsx."
+        ) from error
 
 
 def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:

@@ -1,95 +1,112 @@
-"""Detects a text file's encoding by looking for the letters of the party's language, such as å."""
+"""Detects a text file's encoding, and picks words by which a person can check it.
 
-import codecs
-
-from charset_normalizer import from_bytes
-
-from infra.localisation.texts import TEXTS
-from infra.tables.errors import TableError
-from infra.tables.sheets import File
-
-OLD_ENCODINGS = ["cp1252", "mac_roman", "cp850"]
-"""Legacy encodings in which Excel saves CSV, for Windows, Macintosh and MS-DOS."""
-
-USUAL_LETTERS = frozenset(TEXTS["letters"] + "\xa0–")
-"""Non-ASCII characters expected in the party's main language, such as å, ä and ö.
-
-The non-breaking space and the en dash are included because pasted text often contains them.
+The detection can be wrong if a file that is not Unicode has only one or two accented letters.
 """
 
-MIN_SHARE = 0.9
-CHUNK_BYTES = 1 << 20
-SAMPLE_BYTES = 1 << 16
-MAX_PRINTED_NAMES = 3
+import codecs
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Literal, get_args
+
+import chardet
+
+from infra.tables.cells import clean
+from infra.tables.errors import TableError
+from infra.tables.sheets import File, Sheet
+
+OldEncoding = Literal["cp1252", "mac_roman", "cp850"]
+"""The encodings besides Unicode in which Excel saves CSV: for Windows, Macintosh and MS-DOS."""
+Encoding = Literal["utf-8-sig", OldEncoding]
+"""The encodings that a request can choose."""
+
+OLD_ENCODINGS: tuple[OldEncoding, ...] = get_args(OldEncoding)
+CANDIDATES = ("ascii", "utf-8", "utf-8-sig", "utf-16", *OLD_ENCODINGS)
+
+MAX_WORDS = 5
+ACCENTED_WORD = re.compile(r"[a-zA-Z0-9]{0,15}[^\0-\x7f](?:[a-zA-Z0-9]|[^\0-\x7f]){0,15}")
+
+
+@dataclass(frozen=True)
+class Reading:
+    """A few of a file's accented words in one encoding. The file is read in one that `is_used`."""
+
+    encoding: OldEncoding
+    words: list[str]
+    is_used: bool
 
 
 def detect_encoding(path: File) -> str:
-    """Return the file's encoding. Raises TableError if it is binary or ambiguous."""
+    """Return the file's encoding. Raises TableError if it is not text."""
     with path.open("rb") as file:
-        start = file.read(SAMPLE_BYTES)
-    if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return "utf-16"
-    if b"\0" in start:
+        content = file.read()
+    encoding = chardet.detect(
+        content,
+        max_bytes=len(content) + 1,  # By default, chardet looks only at the beginning.
+        include_encodings=CANDIDATES,
+        compat_names=False,
+    )["encoding"]
+    if encoding is None:
         raise TableError(
             "not_a_table", f"{path.name} is not a table. Save it as CSV, .xlsx or .ods."
         )
-    if _is_utf8(path):
-        return "utf-8-sig"
-    return _choose_old_encoding(path)
+    return encoding
 
 
-def _is_utf8(path: File) -> bool:
-    decoder = codecs.getincrementaldecoder("utf-8")()
-    try:
-        with path.open("rb") as file:
-            while chunk := file.read(CHUNK_BYTES):
-                decoder.decode(chunk)
-            decoder.decode(b"", final=True)
-    except UnicodeDecodeError:
-        return False
-    return True
+def usual_name(encoding: str) -> str:
+    """Turn "windows-1252" into "cp1252". Raises LookupError for an unknown encoding."""
+    name = codecs.lookup(encoding).name
+    return next((old for old in OLD_ENCODINGS if codecs.lookup(old).name == name), name)
 
 
-def _choose_old_encoding(path: File) -> str:
-    """Return the legacy encoding that decodes the file to the letters of the party's language.
+def readings_of(sheet: Sheet) -> list[Reading]:
+    """Return the same words in each old encoding that can decode the whole sheet.
 
-    Raises TableError unless exactly one encoding fits. The error shows sample words in each
-    encoding.
+    The list is empty if there is nothing to check, as for Unicode and workbooks.
     """
-    words = _words_with_old_letters(path)
-    sample = b"\n".join(words)
-    best = from_bytes(sample, cp_isolation=OLD_ENCODINGS).best()
-    readings = {name: sample.decode(name, errors="replace") for name in OLD_ENCODINGS}
-    likely = [name for name, text in readings.items() if _share_of_usual(text) >= MIN_SHARE]
-    if best is not None and likely == [best.encoding]:
-        return best.encoding
-    examples = "\n".join(
-        f"  {name}: {', '.join(text.splitlines()[:MAX_PRINTED_NAMES])}"
-        for name, text in readings.items()
-    )
-    raise TableError(
-        "encoding",
-        f"The encoding of {path.name} is not clear. Choose the one in which these words are right, "
-        f"or save the file as UTF-8:\n{examples}",
-    )
+    if sheet.encoding not in OLD_ENCODINGS:
+        return []
+    words = [word.encode(sheet.encoding) for word in _telling_words(sheet)]
+    readings = []
+    for encoding in OLD_ENCODINGS if words else ():
+        with suppress(UnicodeError):
+            texts = [clean(word.decode(encoding)) for word in words]
+            readings.append(Reading(encoding, texts[:MAX_WORDS], encoding == sheet.encoding))
+    return readings
 
 
-def _words_with_old_letters(path: File) -> list[bytes]:
-    """Return a sample of the cells that contain non-ASCII bytes."""
-    words: dict[bytes, None] = {}
-    size = 0
-    with path.open("rb") as file:
-        for line in file:
-            if not line.isascii():
-                for cell in line.translate(bytes.maketrans(b"\t,", b";;")).split(b";"):
-                    if not cell.isascii() and cell not in words:
-                        words[cell.strip(b' "\r\n')] = None
-                        size += len(cell)
-            if size > SAMPLE_BYTES:
-                break
-    return list(words)
+def _telling_words(sheet: Sheet) -> list[str]:
+    """Return words that together have all the sheet's accented letters, and then a few more."""
+    letters = set(map(chr, range(128)))
+    telling: list[str] = []
+    others: list[str] = []
+    for cells in sheet.read_rows():
+        line = " ".join(cells)
+        if len(others) >= MAX_WORDS and letters.issuperset(line):
+            continue
+        for word in ACCENTED_WORD.findall(line):
+            if not letters.issuperset(word):
+                telling.append(word)
+                letters.update(word)
+            elif len(others) < MAX_WORDS and word not in telling + others:
+                others.append(word)
+    return telling + others
 
 
-def _share_of_usual(text: str) -> float:
-    special = [character for character in text if not character.isascii()]
-    return sum(character in USUAL_LETTERS for character in special) / max(len(special), 1)
+def in_other_encoding(sheet: Sheet, encoding: str) -> Sheet | None:
+    """Return the sheet as `encoding` would have read its file, or None if that is impossible."""
+    used = sheet.encoding
+    if used not in OLD_ENCODINGS or encoding not in OLD_ENCODINGS:
+        return None
+
+    def read_rows() -> Iterator[list[str]]:
+        for cells in sheet.read_rows():
+            yield [cell.encode(used).decode(encoding) for cell in cells]
+
+    try:
+        for _ in read_rows():
+            pass
+    except UnicodeError:
+        return None
+    return replace(sheet, read_rows=read_rows, encoding=encoding)

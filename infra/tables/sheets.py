@@ -50,6 +50,8 @@ class Sheet:
     notes: list[str] = field(default_factory=list)
     comments: list[tuple[int, int, str]] = field(default_factory=list)
     """The row number, column and text of each comment on a cell."""
+    encoding: str = ""
+    """The encoding in which a CSV file is read."""
 
 
 def column_letters(index: int) -> str:

@@ -8,6 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import islice
 from typing import NamedTuple
 
@@ -20,6 +21,7 @@ from infra.tables.header_rows import (
     check_no_records_above,
     find_header,
 )
+from infra.tables.lists import name_rows
 from infra.tables.notes import cell_notes, sheet_notes
 from infra.tables.sheets import File, IsHeader, Sheet
 from infra.tables.workbooks import is_workbook, read_workbook
@@ -35,6 +37,7 @@ AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
 
 IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."
+NO_RECORD = (IS_TOTAL, IS_HEADER)
 HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
 
 
@@ -64,7 +67,7 @@ class Row(NamedTuple):
 class Table:
     """The table found in an imported file.
 
-    A column without a header has an empty name. `notes` tell the user how the file was read.
+    A column without a header has an empty name.
     """
 
     path: File
@@ -72,7 +75,15 @@ class Table:
     header_row: int
     columns: list[str]
     last_row: int
-    notes: list[str]
+    sheet_notes: list[str]
+
+    @cached_property
+    def notes(self) -> list[str]:
+        """Sentences that tell the user how the file was read, and what is left out."""
+        notes = self.sheet_notes + cell_notes(self.sheet, self.header_row, self.columns)
+        if skipped := [row.number for row in self.rows() if row.problem in NO_RECORD]:
+            notes.append(f"Totals and repeated headers are not imported: {name_rows(skipped)}.")
+        return notes
 
     def rows(self) -> Iterator[Row]:
         for number, cells in islice(enumerate(self.sheet.read_rows(), 1), self.header_row, None):
@@ -82,12 +93,20 @@ class Table:
             if problem := self.sheet.problems.get(number) or self._problem(texts):
                 yield Row(number, texts, {}, problem)
             else:
-                pairs = zip(self.columns, texts, strict=False)
-                yield Row(number, texts, {name: text for name, text in pairs if name})
+                yield Row(number, texts, self._cells(texts))
 
     def records(self) -> Iterator[Row]:
         """Yield the rows, except totals and repeated headers."""
-        return (row for row in self.rows() if row.problem not in (IS_TOTAL, IS_HEADER))
+        return (row for row in self.rows() if row.problem not in NO_RECORD)
+
+    def totals(self) -> Iterator[Row]:
+        """Yield the rows of totals with their cells, so that a caller can check a sum."""
+        for row in self.rows():
+            if row.problem == IS_TOTAL:
+                yield Row(row.number, row.texts, self._cells(row.texts))
+
+    def _cells(self, texts: list[str]) -> dict[str, str]:
+        return {name: text for name, text in zip(self.columns, texts, strict=False) if name}
 
     def _problem(self, texts: list[str]) -> str:
         first, *others = filter(None, texts)
@@ -126,8 +145,8 @@ def find_table(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Lay
     if layout.header_row is None:
         check_no_records_above(path, sheet, header)
     columns = _number_duplicates(header.texts)
-    notes = sheet_notes(sheet, sheets) + cell_notes(sheet, header.row, columns)
-    return Table(path, sheet, header.row, columns, sum(1 for _ in sheet.read_rows()), notes)
+    last_row = sum(1 for _ in sheet.read_rows())
+    return Table(path, sheet, header.row, columns, last_row, sheet_notes(sheet, sheets))
 
 
 def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Sheet:

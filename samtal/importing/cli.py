@@ -11,11 +11,13 @@ import click
 
 from infra import config
 from infra.programme.tree import KINDS
+from infra.tables.encodings import readings_of
 from infra.tables.errors import TableError
 from infra.tables.fields import types_of
 from infra.tables.tables import read
 from infra.validation.schema import schema_of
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes
+from samtal.importing.encodings import check_encoding
 from samtal.importing.importer import Importer
 from samtal.importing.members import members
 from samtal.importing.options import (
@@ -116,6 +118,7 @@ def _import(importer: Importer, name: str, options: TableOptions) -> None:
     remembered = config.load().home / f"columns-{name}.toml"  # The operator's earlier choices.
     is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
     table = read(options.file, is_header, options)
+    check_encoding(readings_of(table.sheet), options)
     print_lines(table.notes)
     columns = choose_columns(table, importer.fields, options.columns, remembered, has_terminal())
     print_lines(column_notes(columns))

@@ -19,6 +19,7 @@ import click
 
 from infra import config
 from infra.programme.tree import ROOT
+from infra.tables.encodings import Reading
 from infra.tables.tables import Layout
 from samtal.client import Client, Json
 from samtal.importing.answers import (
@@ -29,6 +30,7 @@ from samtal.importing.answers import (
     parse_answers,
 )
 from samtal.importing.columns import column_notes, read_columns
+from samtal.importing.encodings import check_encoding
 from samtal.importing.options import (
     TableOptions,
     table_options,
@@ -135,6 +137,7 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
     chosen = read_columns(options.columns) if options.columns else {}
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
+    check_encoding([Reading(**reading) for reading in table["readings"]], options)
     # Maps each header to a field, or to SKIPPED. The service has made the headers unique, and has
     # guessed their fields. A choice in the --columns file overrides the guess.
     columns = {

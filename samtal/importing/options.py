@@ -38,7 +38,7 @@ def table_options(function: Command) -> Command:
             type=click.IntRange(1),
             help="The number of the header's row, if it can't be detected.",
         ),
-        click.option("--encoding", help="The encoding of a CSV file, if it can't be detected."),
+        click.option("--encoding", help="The encoding of a CSV file: cp1252, mac_roman or cp850."),
         click.option(
             "--columns",
             type=EXISTING_FILE,

@@ -77,6 +77,6 @@ def _delete_quoted_cells(vault: Vault, upload: Import) -> None:
     if is_abandoned:
         # Delete the headers too, since a wrongly chosen header row holds personal data.
         upload.update_details(vault, table=NO_TABLE, choices=None, findings={}, new_units={})
-    elif any(column["examples"] for column in table["columns"]):
+    elif table.get("readings") or any(column["examples"] for column in table["columns"]):
         columns = [column | {"examples": []} for column in table["columns"]]
-        upload.update_details(vault, table=table | {"columns": columns})
+        upload.update_details(vault, table=table | {"columns": columns, "readings": []})

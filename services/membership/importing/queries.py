@@ -10,6 +10,7 @@ from infra.database.queries import subtree_condition
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
+from infra.tables.encodings import Reading
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
@@ -68,7 +69,9 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
     columns = [
         column | {"field": field} for column, field in zip(table["columns"], fields, strict=True)
     ]
+    readings = [Reading(**reading) for reading in table.get("readings", [])]
     if upload.is_file_marked_for_deletion or not upload.needs_file:
+        readings = []
         # The examples are cells from the file. Hide them, although a job may not have deleted them.
         columns = [column | {"examples": []} for column in columns]
     return schemas.ImportTableResponse(
@@ -81,6 +84,7 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
         key_fields=[field for field in KEY_COLUMNS if field in with_name_parts(upload.fields)],
         repeatable_fields=list(REPEATABLE),
         notes=table["notes"],
+        readings=readings,
     )
 
 

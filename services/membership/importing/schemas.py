@@ -9,6 +9,7 @@ from marshmallow.validate import Length
 
 from infra.core.ids import new_id
 from infra.programme.current import PROGRAMME
+from infra.tables.encodings import Encoding, Reading
 from infra.tables.errors import ProblemKind
 from infra.validation.fields import ChoiceField, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import Paging
@@ -29,7 +30,6 @@ Status = Literal[
     "failed",
     "cancelled",
 ]
-Encoding = Literal["utf-8-sig", "cp1252", "mac_roman", "cp850"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -180,6 +180,9 @@ class ImportTableResponse:
 
     `sheets` is empty for a CSV file. `notes` says, in English, what is not imported. `answers`
     holds the uploader's answers to the latest preview's questions.
+
+    If a CSV file is not Unicode, `readings` shows a few accented words in each possible encoding.
+    If they are wrong in the one that `is_used`, read the file again in another.
     """
 
     sheets: list[str]
@@ -191,6 +194,7 @@ class ImportTableResponse:
     key_fields: list[str]
     repeatable_fields: list[str]
     notes: list[str]
+    readings: list[Reading]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -4,7 +4,7 @@ import pytest
 
 from infra.localisation.country.phones import normalise_phone
 from infra.tables import tables
-from infra.tables.cells import DateOrder, clean, iso_day, restore
+from infra.tables.cells import DateOrder, clean, iso_day, restore, whole_number
 from tests.infra.tables.spreadsheets import SAVED
 
 
@@ -109,3 +109,18 @@ def test_unambiguous_dates_are_converted_to_iso_format(text: str, order: DateOrd
 def test_ambiguous_dates_are_rejected(text: str, sentence: str) -> None:
     with pytest.raises(ValueError, match=sentence):
         iso_day(text)
+
+
+@pytest.mark.parametrize(
+    "text", ["1280", "1280.0", "1280,00", "1 280", "1,280", "1.280", "1'280", "1,280.00", "1.280,0"]
+)
+def test_whole_number_is_read_in_every_format(text: str) -> None:
+    assert whole_number(text) == 1280
+
+
+@pytest.mark.parametrize(
+    "text", ["", "2.5", "12,80", "0,128", "1,280.000", "1.280.0", "1E+3", "2 st"]
+)
+def test_fraction_or_text_is_no_whole_number(text: str) -> None:
+    with pytest.raises(ValueError, match="Not a whole number"):
+        whole_number(text)

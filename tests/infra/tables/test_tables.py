@@ -60,13 +60,6 @@ def test_swedish_names_are_decoded_in_every_excel_encoding(tmp_path: Path, encod
     assert [row.cells["name"] for row in rows if row.cells] == NAMES
 
 
-def test_encodings_are_suggested_when_detection_is_ambiguous(tmp_path: Path) -> None:
-    with pytest.raises(TableError) as raised:
-        table_from(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
-    assert "cp1252: Çelik" in raised.value.message
-    assert read_table(tmp_path / "rows.csv", encoding="cp1252").columns == ["name"]
-
-
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
 def test_spreadsheet_dates_and_numbers_are_read_as_text(tmp_path: Path, suffix: str) -> None:
     file = tmp_path / f"members.{suffix}"
@@ -100,7 +93,6 @@ def test_row_with_wrong_cell_count_is_flagged(tmp_path: Path) -> None:
         (b'id;name\n1;Ek\n2;"Bo\n3;Al\n', "unclosed quotation mark in row 3"),
         (b"<html><table><tr><td>id", "is HTML or XML"),
         (b"PK\x03\x04 cut short", "is damaged"),
-        (b"id\n\x81\x8d\n", "encoding of rows.csv is not clear"),
         (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a table"),
     ],
 )
@@ -169,6 +161,14 @@ def test_repeated_header_with_two_equal_columns_is_no_record(tmp_path: Path) -> 
     assert [row.number for row in table.records()] == [2]
 
 
+def test_total_is_no_record_but_is_named_and_has_its_cells(tmp_path: Path) -> None:
+    table = table_from(tmp_path, b"name;id\nAda;1\nBo;2\nSumma;3\n")
+
+    assert [row.number for row in table.records()] == [2, 3]
+    assert [row.cells for row in table.totals()] == [{"name": "Summa", "id": "3"}]
+    assert table.notes == ["Totals and repeated headers are not imported: row 4."]
+
+
 def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
     with pytest.raises(TableError, match="There is no encoding excel"):
         table_from(tmp_path, b"id\n1\n", encoding="excel")
@@ -201,6 +201,7 @@ def test_hidden_rows_and_merged_cells_are_reported(suffix: str) -> None:
         "Comments on cells are not imported.",
         "The header is row 4. Not imported above it: row 3.",
         "Column “Mobil” is hidden, and is read like the others.",
+        "Totals and repeated headers are not imported: row 9.",
     ]
 
 

@@ -578,7 +578,7 @@ def test_unreadable_file_is_kept_only_for_another_encoding(
     assert damaged.stored() == Stored(pieces=0, rows=0)
     assert damaged.state.problem.kind == "damaged"
 
-    upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;\xde\xf0\xfe")
+    upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;\xc5sa").read(encoding="utf-8-sig")
     assert upload.stored() == Stored(pieces=1, rows=0)
     assert upload.state.problem.kind == "encoding"
     with upload.open() as (_, stored):
@@ -610,3 +610,20 @@ def test_screened_file_keeps_its_letters(database: Database, vault: Vault, encod
     content = f"{HEADER};Sekretess\n{line('1')};X\n{line('2', 'Åsa Öberg')};".encode(encoding)
     upload = Upload(database, vault, content=content).preview()
     assert upload.rows[1].values["name"] == "Åsa Öberg"
+
+
+def test_screened_file_shows_only_remaining_words_and_takes_another_encoding(
+    database: Database, vault: Vault
+) -> None:
+    content = f"{HEADER};Sekretess\n{line('1', 'Säde Dold')};X\n{line('2', 'Åsa Öberg')};"
+    upload = Upload(database, vault, content=content.encode("cp1252"))
+    assert "Åsa" in upload.table.readings[0].words
+    assert "Säde" not in str(upload.table)
+
+    upload.read(encoding="mac_roman")
+    assert [reading.is_used for reading in upload.table.readings] == [False, True, False]
+    assert "≈sa ÷berg" in str(upload.table.columns)
+
+    assert upload.read(encoding="cp1252").preview().rows[1].values["name"] == "Åsa Öberg"
+    upload.apply()
+    assert upload.table.readings == []

@@ -143,6 +143,24 @@ def test_options_choose_unit_columns_encoding_and_date_order(
     assert member["source"] == "import"
 
 
+def test_unwatched_import_goes_on_with_windows_and_stops_at_a_rare_encoding(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
+    path = tmp_path / "gamla.csv"
+    text = "Medlemsnr;Namn;Kommun\nE-1;Märta Sjögård;Ängelholm\n"
+    path.write_text(text, encoding="mac_roman")
+
+    lines = run_import(running, "members", path, ok=False)
+    assert "  --encoding mac_roman (older Mac): Märta, Sjögård, Ängelholm" in lines
+    assert "Nothing was imported" in lines[-1]
+    assert "1 created" in run_import(running, "members", path, "--encoding", "mac_roman")[-1]
+
+    path.write_text(text, encoding="cp1252")
+    lines = run_import(running, "members", path)
+    assert "The letters are read as Windows saves them: Märta, Sjögård, Ängelholm" in lines
+    assert "1 unchanged" in lines[-1]
+
+
 def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
     running: ServiceProcess, tmp_path: Path
 ) -> None:

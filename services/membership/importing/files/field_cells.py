@@ -12,12 +12,12 @@ from marshmallow import ValidationError
 from infra.localisation import clock
 from infra.localisation.country.countries import find_country
 from infra.tables.cells import restore
+from infra.tables.date_formats import Day
 from infra.tables.fields import convert
 from infra.validation.partial_dates import with_precision
 from infra.validation.schema import schema_of
 from services.membership.importing.field_types import FIELD_TYPES
 from services.membership.importing.files import spellings
-from services.membership.importing.files.date_formats import Day
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.spellings import WORDS, fold_words
 from services.membership.importing.findings import Finding

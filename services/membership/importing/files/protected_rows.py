@@ -23,6 +23,7 @@ from typing import Any, TypedDict
 import orjson
 
 from infra.tables.cells import clean
+from infra.tables.encodings import in_other_encoding
 from infra.tables.errors import TableError
 from infra.tables.lists import list_runs
 from infra.tables.sheets import Sheet
@@ -36,6 +37,9 @@ from services.membership.importing.files.protection_mentions import (
 from services.membership.importing.files.sheet_rows import RowId, find_other_rows
 from services.membership.importing.findings import Finding, ask
 
+ONLY_TEXT_IS_KEPT = (
+    "The file had protected rows, so only its text was kept. Upload it again as .xlsx."
+)
 DROPPED = (
     "The person has protected personal details, so the row was dropped. Their branch keeps the "
     "details outside Samtal. If the person is registered, pseudonymise them on their page."
@@ -61,22 +65,21 @@ class ScreenedFile:
     """A file's sheets, from which the rows of protected people are removed."""
 
     sheets: list[Sheet]
-    encoding: str | None
     similar_rows: dict[RowId, RowId] = field(default_factory=dict)
     """The rows that resemble a dropped row, such as a namesake's, each with that row."""
     has_changed: bool = False
 
     @classmethod
     def from_copy(cls, content: bytes, encoding: str | None) -> "ScreenedFile":
-        """Read a screened copy. It has decoded text, so it cannot be read in another encoding."""
+        """Read a screened copy. It has decoded text, which only an old encoding gives back."""
         copy = orjson.loads(content)
-        if encoding not in (None, copy["encoding"]):
-            text = (
-                "The file had protected rows, so only its text was kept. Upload it again as .xlsx."
-            )
-            raise TableError("encoding", text)
+        sheets = [_unpack(packed, copy["encoding"] or "") for packed in copy["sheets"]]
+        if encoding and encoding != copy["encoding"]:
+            if not (sheet := in_other_encoding(sheets[0], encoding)):
+                raise TableError("encoding", ONLY_TEXT_IS_KEPT)
+            sheets = [sheet]
         similar_rows = {RowId(*row): RowId(*dropped) for row, dropped in copy["similar_rows"]}
-        return cls(list(map(_unpack, copy["sheets"])), copy["encoding"], similar_rows)
+        return cls(sheets, similar_rows)
 
     def new_copy(self) -> str | None:
         """Return the screened copy as JSON, or None if no row was dropped since it was read."""
@@ -84,7 +87,8 @@ class ScreenedFile:
             return None
         similar_rows = [[list(row), list(dropped)] for row, dropped in self.similar_rows.items()]
         sheets = list(map(_pack, self.sheets))
-        copy = {"encoding": self.encoding, "sheets": sheets, "similar_rows": similar_rows}
+        encoding = self.sheets[0].encoding or None
+        copy = {"encoding": encoding, "sheets": sheets, "similar_rows": similar_rows}
         return orjson.dumps(copy).decode()
 
     def screen(self, file_name: str, answers: Mapping[str, str]) -> dict[Question, Mentions]:
@@ -206,7 +210,7 @@ def _pack(sheet: Sheet) -> dict[str, Any]:
     }
 
 
-def _unpack(packed: dict[str, Any]) -> Sheet:
+def _unpack(packed: dict[str, Any], encoding: str) -> Sheet:
     def read_rows() -> Iterator[list[str]]:
         with gzip.open(BytesIO(b64decode(packed["rows"]))) as file:
             yield from map(orjson.loads, file)
@@ -219,4 +223,5 @@ def _unpack(packed: dict[str, Any]) -> Sheet:
         set(packed["hidden_columns"]),
         packed["notes"],
         list(map(tuple, packed["comments"])),
+        encoding,
     )

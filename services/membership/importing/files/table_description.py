@@ -3,11 +3,12 @@
 It also refuses a table that is empty or too large.
 """
 
+from dataclasses import asdict
 from typing import Any
 
+from infra.tables.encodings import readings_of
 from infra.tables.errors import TableError
-from infra.tables.lists import name_rows
-from infra.tables.tables import IS_HEADER, IS_TOTAL, Table
+from infra.tables.tables import Table
 from services.membership.importing.files.column_values import judge_columns
 from services.membership.importing.files.columns import Columns
 
@@ -22,17 +23,13 @@ SAMPLE_VALUES = 30
 
 def describe_columns(table: Table, fields: list[str], remembered: Columns) -> dict[str, Any]:
     row_count = 0
-    skipped_row_numbers = []
     # Each column's distinct values, in a dict because a set would not keep their order.
     distinct_values: dict[str, dict[str, None]] = {name: {} for name in table.columns if name}
-    for row in table.rows():
+    for row in table.records():
         for name, text in row.cells.items():
             if text and len(distinct_values[name]) < SAMPLE_VALUES:
                 distinct_values[name][text[:MAX_CELL_CHARACTERS]] = None
-        if row.problem in (IS_TOTAL, IS_HEADER):
-            skipped_row_numbers.append(row.number)
-        else:
-            row_count += 1
+        row_count += 1
         if row_count > MAX_ROWS:
             raise TableError("too_complex", f"The table has over {MAX_ROWS:,} rows. Split it.")
         if sum(map(len, row.texts)) + len(row.texts) > MAX_ROW_CHARACTERS:
@@ -51,17 +48,13 @@ def describe_columns(table: Table, fields: list[str], remembered: Columns) -> di
         }
         for name, texts in samples.items()
     ]
-    notes = []
-    if skipped_row_numbers:
-        notes.append(
-            f"Totals and repeated headers are not imported: {name_rows(skipped_row_numbers)}."
-        )
     return {
         "sheet": table.sheet.name or None,
         "header_row": table.header_row,
         "headers": table.columns,
         "columns": columns,
         "decisive": decisive,
-        "notes": table.notes + notes,
+        "notes": table.notes,
+        "readings": list(map(asdict, readings_of(table.sheet))),
         "rows": row_count,
     }

@@ -39,7 +39,7 @@ YEAR = re.compile(r"(?:[QK][1-4] )?\D*(\d{4})(?:-00-00)?\D*")
 SHORT_YEAR = re.compile(r"[-'](\d\d)")
 """Such as "-98"."""
 
-# The order is inferred separately for two shapes of date. Each value is also its question's cause.
+# The order is inferred separately for two shapes of date. Each value also names a question.
 YEAR_IS_LAST = "date_order"
 YEAR_IS_UNCLEAR = "short_date_order"
 

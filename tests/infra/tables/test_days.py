@@ -1,0 +1,39 @@
+"""Tests reading a whole day from a file's dates."""
+
+from datetime import date
+
+import pytest
+
+from infra.tables.days import SHAPES, Days
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [
+        ["2024-03-01"],
+        ["1.3.2024"],
+        ["1 mars 2024"],
+        ["45352"],
+        ["1/3/2024", "25/3/2024"],
+        ["3/1/2024", "3/25/2024"],
+    ],
+)
+def test_day_is_read_in_the_order_that_fits_the_whole_file(texts: list[str]) -> None:
+    assert Days(texts, {}).exact(texts[0]) == date(2024, 3, 1)
+
+
+def test_unclear_order_must_be_chosen_where_it_matters() -> None:
+    texts = ["1/3/2024", "3/3/2024"]
+    with pytest.raises(ValueError, match="either order"):
+        Days(texts, {}).exact("1/3/2024")
+    assert Days(texts, {}).exact("3/3/2024") == date(2024, 3, 3)
+    assert Days(texts, dict.fromkeys(SHAPES, "mdy")).exact("1/3/2024") == date(2024, 1, 3)
+
+
+@pytest.mark.parametrize(
+    ("text", "cause"),
+    [("2024", "Only the year"), ("mars 2024", "Only the month"), ("2024-02-30", "Not a day")],
+)
+def test_text_that_is_no_whole_day_is_refused_with_its_cause(text: str, cause: str) -> None:
+    with pytest.raises(ValueError, match=cause):
+        Days([text], {}).exact(text)

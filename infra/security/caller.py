@@ -21,12 +21,14 @@ class LinkSession:
     """The session of a volunteer's phone that has opened a link for reporting door-knocking.
 
     `until` is the time when the link expires. `campaign_id` is the campaign of its canvass.
+    `canvass_started_at` identifies that canvass, whichever of its links the phone has opened.
     """
 
     id: UUID
     opened_at: datetime
     until: datetime
     campaign_id: UUID | None = None
+    canvass_started_at: datetime | None = None
 
     def as_claim(self) -> dict[str, str]:
         return {name: str(value) for name, value in asdict(self).items() if value is not None}
@@ -35,8 +37,13 @@ class LinkSession:
     def from_claim(cls, claim: Any) -> "LinkSession":
         opened_at, until = (datetime.fromisoformat(claim[name]) for name in ("opened_at", "until"))
         campaign_id = UUID(str(claim["campaign_id"])) if "campaign_id" in claim else None
+        start = claim.get("canvass_started_at")
         return cls(
-            UUID(str(claim["id"])), opened_at.astimezone(UTC), until.astimezone(UTC), campaign_id
+            UUID(str(claim["id"])),
+            opened_at.astimezone(UTC),
+            until.astimezone(UTC),
+            campaign_id,
+            datetime.fromisoformat(start).astimezone(UTC) if start else None,
         )
 
 

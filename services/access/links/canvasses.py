@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, LargeBinary, Select, String, select, update
+from sqlalchemy import ColumnElement, LargeBinary, Select, String, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.error_codes import ConflictCode
@@ -188,6 +188,23 @@ def create_link(
         session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )
     return created.value, token if created.is_new else None
+
+
+def canvass_start(session: Session, link: CanvassLink) -> datetime:
+    """Return when the link's canvass began: with the oldest link that was valid at its creation.
+
+    A link for a single phone is a canvass of its own.
+    """
+    if link.devices == 1:
+        return link.created_at
+    query = select(func.min(CanvassLink.created_at)).where(
+        CanvassLink.unit == link.unit,
+        CanvassLink.devices > 1,
+        CanvassLink.created_at <= link.created_at,
+        CanvassLink.until > link.created_at,
+        CanvassLink.revoked_at.is_(None) | (CanvassLink.revoked_at > link.created_at),
+    )
+    return session.scalar(query) or link.created_at
 
 
 def end_canvass(session: Session, link: CanvassLink) -> list[CanvassLink]:

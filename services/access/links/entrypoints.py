@@ -211,12 +211,13 @@ class LinkEntrypoints(AccessBase):
         device.used_at = now
         about = phones.describe_session(tree, device, link)
         ended = link.until <= now
+        start = canvasses.canvass_start(session, link)
         token = self.tokens.sign(
             device.subject,
             VOLUNTEER_SCOPE,
             link.unit,
             TOKEN_SECONDS,
-            session=LinkSession(device.id, device.opened_at, link.until, link.campaign_id),
+            session=LinkSession(device.id, device.opened_at, link.until, link.campaign_id, start),
         )
         return phones.TokenResponse(**vars(about), token=token, now=now, ended=ended)
 

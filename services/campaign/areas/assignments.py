@@ -48,6 +48,7 @@ def assign_area(
     *,
     activity_id: UUID | None = None,
     campaign_id: UUID | None = None,
+    canvass_started_at: datetime | None = None,
 ) -> Created[AreaAssignment]:
     """Assign an area to a volunteer.
 
@@ -66,6 +67,7 @@ def assign_area(
         assigned_at=assigned_at,
         activity_id=activity_id,
         campaign_id=_campaign_unless_over(session, campaign_id or area.campaign_id, assigned_at),
+        canvass_started_at=canvass_started_at,
     )
 
     def prepare() -> None:

@@ -94,6 +94,8 @@ class AreaAssignment(Replayable):
     activity_id: Mapped[UUID | None]
     campaign_id: Mapped[UUID | None]
     recorded_for: Mapped[UUID | None]
+    # Identifies the canvass in which a phone got the area, and so that of its doors.
+    canvass_started_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     def is_active(self, now: datetime) -> bool:
         return self.ended_at is None and self.until > now

@@ -9,6 +9,7 @@ What a report counts is never edited, so a correction voids the report and logs 
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
@@ -114,9 +115,12 @@ def correct_conversation(
         message = "Topics in an area are tied to no report, so none can change. Leave them out."
         raise invalid("topics", message)
     _void_locked(session, [mistake], "mistake")
+    canvass_started_at = (
+        mistake.canvass_started_at if report.logged_by == mistake.logged_by else None
+    )
     if is_from_door_knocking and report.arena == "door":
-        report = _place_in_same_area(report, mistake)
-    correction = log_conversation(session, tree, report, corrects=conversation_id)
+        report = _place_in_same_area(report, mistake, canvass_started_at)
+    correction = log_conversation(session, tree, report, conversation_id, canvass_started_at)
     if not correction.is_new:  # A concurrent request has just used the id.
         raise Conflict("id_in_use", ID_IN_USE)
     return correction
@@ -132,7 +136,9 @@ def _validate_logged_by(report: ConversationRequest) -> ConversationRequest:
         raise invalid("logged_by", str(error)) from None
 
 
-def _place_in_same_area(report: ConversationRequest, mistake: Conversation) -> DoorConversations:
+def _place_in_same_area(
+    report: ConversationRequest, mistake: Conversation, canvass_started_at: datetime | None
+) -> DoorConversations:
     """Return the correction with the mistaken report's links to door-knocking."""
     return DoorConversations(
         **vars(report),
@@ -140,4 +146,5 @@ def _place_in_same_area(report: ConversationRequest, mistake: Conversation) -> D
         round=not_none(mistake.round),
         door_report_id=not_none(mistake.door_report_id),
         topic_group=not_none(mistake.topic_group),
+        canvass_started_at=canvass_started_at,
     )

@@ -50,6 +50,8 @@ class Conversation(Replayable):
     round: Mapped[int | None]
     door_report_id: Mapped[UUID | None]
     topic_group: Mapped[UUID | None]
+    # Identifies the canvass in which a phone made the report.
+    canvass_started_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
 
     @property
     def online(self) -> bool:

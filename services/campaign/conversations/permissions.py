@@ -1,6 +1,6 @@
 """Restricts volunteer tokens to the volunteer's own areas and reports."""
 
-from datetime import date
+from datetime import date, datetime
 from hashlib import sha256
 
 from sqlalchemy.orm import Session
@@ -15,6 +15,16 @@ from services.campaign.conversations.refusals import ReportRefused
 def phone_session(caller: Caller) -> LinkSession | None:
     """Return the caller's session if the caller is a volunteer who signed in with a link."""
     return caller.session if is_volunteer(caller) else None
+
+
+def canvass_start(caller: Caller, made_at: datetime | None = None) -> datetime | None:
+    """Return the start of a phone's canvass, unless its report was made before that.
+
+    A phone sends its queue before it joins another canvass, but cannot if it has lost its session.
+    """
+    link = phone_session(caller)
+    start = link.canvass_started_at if link else None
+    return None if start and made_at and made_at < start else start
 
 
 def check_day(caller: Caller, field: str, day: date) -> None:

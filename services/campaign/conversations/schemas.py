@@ -59,6 +59,7 @@ class DoorConversations(ConversationRequest):
     round: int
     door_report_id: UUID
     topic_group: UUID
+    canvass_started_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -39,7 +39,15 @@ class VoidedDay:
 
 def void_day(session: Session, tree: Tree, request: DeviceVoidRequest) -> DeviceVoidResponse:
     """Void a device's row in a day's results."""
-    row = DayReports(tree, request.unit, request.on, request.on, [request.logged_by], request.as_of)
+    row = DayReports(
+        tree,
+        request.unit,
+        request.on,
+        request.on,
+        [request.logged_by],
+        request.as_of,
+        request.canvass_started_at,
+    )
     void_reports(session, [row], request.reason)
     conversations = count_voided(session, [row], request.reason, request.as_of)
     return DeviceVoidResponse(conversations=conversations)

@@ -2,7 +2,7 @@
 
 Visits and tallies are together called door reports. They count only doors, so their conversations
 are also logged as ordinary conversation reports, which the goals and campaigns count. The area's
-assignment supplies those reports' unit, campaign and volunteer.
+assignment supplies those reports' unit, campaign, canvass and volunteer.
 """
 
 from datetime import date
@@ -65,6 +65,7 @@ def conversation_report(
         round=assignment.round,
         door_report_id=door_report_id,
         topic_group=topic_group,
+        canvass_started_at=assignment.canvass_started_at,
         unit=assignment.unit,
         arena="door",
         held_on=day,

@@ -28,6 +28,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.schemas import AreaAssignmentResponse
 from services.campaign.conversations.permissions import (
+    canvass_start,
     check_reference,
     phone_session,
 )
@@ -115,14 +116,19 @@ class DoorKnockingEntrypoints(Service):
         lock_merges(session)
         campaign = campaign_of_canvass(session, tree, self.caller, clock.today())
         campaign_id = campaign.id if campaign else None
+        start = canvass_start(self.caller)
         if body.unit is not None:
-            return hand_outs.hand_out_area_of_unit(session, tree, body.unit, body, campaign_id)
+            return hand_outs.hand_out_area_of_unit(
+                session, tree, body.unit, body, campaign_id, start
+            )
         activity = session.get(Activity, body.activity_id)
         # A board meeting is confidential, so the error must not reveal that it exists.
         if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
         self.caller.require_access(tree, activity.unit)
-        return hand_outs.hand_out_area_of_activity(session, tree, activity, body, campaign_id)
+        return hand_outs.hand_out_area_of_activity(
+            session, tree, activity, body, campaign_id, start
+        )
 
     @http(
         "POST",

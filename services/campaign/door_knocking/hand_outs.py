@@ -5,6 +5,7 @@ To hand out an area is to assign whichever free area is next, among those of a u
 
 from collections.abc import Collection
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -61,6 +62,7 @@ def hand_out_area_of_unit(
     unit: str,
     request: HandOutRequest,
     campaign_id: UUID | None = None,
+    canvass_started_at: datetime | None = None,
 ) -> Created[AreaAssignment]:
     """Assign one of the unit's areas. If it has chosen some for the campaign, one of those."""
     lock_unit(session, unit)
@@ -72,7 +74,9 @@ def hand_out_area_of_unit(
     if campaign_id is not None and session.scalar(select(exists().where(chosen_condition))):
         eligible_condition = chosen_condition
     area = _lock_next_area(session, eligible_condition, request)
-    return assign_area(session, tree, area, request, campaign_id=campaign_id)
+    return assign_area(
+        session, tree, area, request, campaign_id=campaign_id, canvass_started_at=canvass_started_at
+    )
 
 
 def hand_out_area_of_activity(
@@ -81,6 +85,7 @@ def hand_out_area_of_activity(
     activity: Activity,
     request: HandOutRequest,
     campaign_id: UUID | None = None,
+    canvass_started_at: datetime | None = None,
 ) -> Created[AreaAssignment]:
     lock_unit(session, activity.unit)
     if stored := _find_replayed(session, request):
@@ -94,7 +99,13 @@ def hand_out_area_of_activity(
     area = _lock_next_area(session, activity_areas_condition, request)
     campaign_id = campaign_id or activity.campaign_id
     return assign_area(
-        session, tree, area, request, activity_id=activity.id, campaign_id=campaign_id
+        session,
+        tree,
+        area,
+        request,
+        activity_id=activity.id,
+        campaign_id=campaign_id,
+        canvass_started_at=canvass_started_at,
     )
 
 

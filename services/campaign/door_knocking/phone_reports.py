@@ -42,6 +42,7 @@ from services.campaign.areas.summaries import AreaSummary, area_summaries
 from services.campaign.conversations.events import MAX_COUNT
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import (
+    canvass_start,
     check_day,
     check_own,
     is_volunteer,
@@ -259,8 +260,13 @@ class PhoneQueue:
         )
         request = with_canvass_campaign(session, tree, self._caller, request)
         limits = DailyLimits.lock(session, self._caller, Conversation, [request])
-        check_limits = limits.check_and_count_conversations
-        [result] = log_conversations(session, tree, [request], check_limits=check_limits)
+        [result] = log_conversations(
+            session,
+            tree,
+            [request],
+            check_limits=limits.check_and_count_conversations,
+            canvass_started_at=canvass_start(self._caller, report.made_at),
+        )
         return _effect_of(result.result().value, is_new=result.created)
 
     def _log_door(self, session: Session, tree: Tree, report: PhoneReport) -> _Effect:

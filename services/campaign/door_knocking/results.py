@@ -29,9 +29,12 @@ from services.campaign.door_knocking.active_days import (
 )
 from services.campaign.door_knocking.day_reports import DayReports
 from services.campaign.door_knocking.tallies import Tally
-from services.campaign.fields import FIRST_DAY
+from services.campaign.fields import FIRST_DAY, FIRST_INSTANT
 
 LAST_DAY = date(2100, 12, 31)
+
+RowKey = tuple[str | None, datetime | None]
+"""A row's reporter, and the start of its canvass."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,12 +56,14 @@ class ResultArea:
 
 @dataclass(frozen=True, kw_only=True)
 class ReporterResult:
-    """One volunteer's totals, which `POST /conversations/void` can void.
+    """One volunteer's totals in one canvass, which `POST /conversations/void` can void.
 
     `logged_by` is null for anonymous reports.
     """
 
     logged_by: str | None
+    canvass_started_at: datetime | None
+    """When the canvass began. It is null for the reports that have no known canvass."""
     areas: list[ResultArea]
     doors: int
     conversations: int
@@ -118,12 +123,12 @@ def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> D
         day = latest_active_day(session, tree, unit)
     now = clock.now()
     reports = DayReports(tree, unit, day, day, arrived_by=now)
-    totals_by_reporter = _sum_by_reporter(session, reports)
+    totals_by_row = _sum_by_row(session, reports)
     doors_by_outcome: Counter[str] = Counter()
     reporters = []
-    for logged_by, totals in totals_by_reporter.items():
+    for key, totals in totals_by_row.items():
         doors_by_outcome.update(totals.doors_by_outcome)
-        reporters.append(_describe_reporter(logged_by, totals))
+        reporters.append(_describe_reporter(key, totals))
     return DoorResultsResponse(
         on=day,
         as_of=now,
@@ -135,36 +140,42 @@ def door_results(session: Session, tree: Tree, unit: str, day: date | None) -> D
         return_later=doors_by_outcome["return_later"],
         conversations=sum(reporter.conversations for reporter in reporters),
         elsewhere=sum(reporter.elsewhere for reporter in reporters),
-        reporters=sorted(reporters, key=lambda reporter: reporter.logged_by or ""),
+        reporters=sorted(reporters, key=_row_order),
         topics=_topics(session, reports),
     )
 
 
-def _sum_by_reporter(session: Session, reports: DayReports) -> dict[str | None, _Totals]:
-    """Return each volunteer's totals. Anonymous conversation reports are under the key None."""
-    by_reporter: defaultdict[str | None, _Totals] = defaultdict(_Totals)
+def _row_order(row: ReporterResult) -> tuple[str, datetime]:
+    return (row.logged_by or "", row.canvass_started_at or FIRST_INSTANT)
+
+
+def _sum_by_row(session: Session, reports: DayReports) -> dict[RowKey, _Totals]:
+    """Return each volunteer's totals in each canvass. Anonymous reports have the reporter None."""
+    by_row: defaultdict[RowKey, _Totals] = defaultdict(_Totals)
     for group in session.execute(_select_visits(reports)):
-        totals = by_reporter[group.reporter]
+        totals = by_row[group.reporter, group.canvass_started_at]
         totals.note_area(group)
         totals.doors_by_outcome[group.outcome] += group.doors
     for group in session.execute(_select_tallies(reports)):
-        totals = by_reporter[group.reporter]
+        totals = by_row[group.reporter, group.canvass_started_at]
         totals.note_area(group)
         for outcome in OUTCOMES:
             totals.doors_by_outcome[outcome] += getattr(group, outcome)
     for group in session.execute(_select_conversations(reports)):
-        totals = by_reporter[group.reporter]
+        totals = by_row[group.reporter, group.canvass_started_at]
         totals.note_area(group)
         totals.conversations += group.conversations
         if group.arena != "door":
             totals.elsewhere += group.conversations
-    return by_reporter
+    return by_row
 
 
-def _describe_reporter(logged_by: str | None, totals: _Totals) -> ReporterResult:
+def _describe_reporter(key: RowKey, totals: _Totals) -> ReporterResult:
+    logged_by, canvass_started_at = key
     areas = [ResultArea(id=area_id, name=name) for area_id, name in totals.area_names.items()]
     return ReporterResult(
         logged_by=logged_by,
+        canvass_started_at=canvass_started_at,
         areas=sorted(areas, key=lambda area: (area.name, area.id)),
         doors=totals.doors_by_outcome.total(),
         conversations=totals.conversations,
@@ -172,15 +183,17 @@ def _describe_reporter(logged_by: str | None, totals: _Totals) -> ReporterResult
     )
 
 
-def _select_groups(reporter: InstrumentedAttribute[Any]) -> Select[*tuple[Any, ...]]:
-    """Begin a query that groups one kind of report by volunteer and area."""
+def _select_groups(
+    reporter: InstrumentedAttribute[Any], canvass: InstrumentedAttribute[Any]
+) -> Select[*tuple[Any, ...]]:
+    """Begin a query that groups one kind of report by volunteer, canvass and area."""
     return select(
-        reporter.label("reporter"), Area.id.label("area_id"), Area.name.label("area_name")
-    ).group_by(reporter, Area.id, Area.name)
+        reporter.label("reporter"), canvass, Area.id.label("area_id"), Area.name.label("area_name")
+    ).group_by(reporter, canvass, Area.id, Area.name)
 
 
 def _select_doors(reports: DayReports, model: type[Visit | Tally]) -> Select[*tuple[Any, ...]]:
-    return _select_groups(AreaAssignment.assignee).where(
+    return _select_groups(AreaAssignment.assignee, AreaAssignment.canvass_started_at).where(
         Area.id == AreaAssignment.area_id, reports.doors_condition(model), model.voided_at.is_(None)
     )
 
@@ -197,7 +210,7 @@ def _select_tallies(reports: DayReports) -> Select[*tuple[Any, ...]]:
 
 def _select_conversations(reports: DayReports) -> Select[*tuple[Any, ...]]:
     return (
-        _select_groups(Conversation.logged_by)
+        _select_groups(Conversation.logged_by, Conversation.canvass_started_at)
         .add_columns(Conversation.arena, func.sum(Conversation.count).label("conversations"))
         .outerjoin_from(Conversation, Area, Area.id == Conversation.area_id)
         .where(reports.conversations_condition(), Conversation.voided_at.is_(None))

@@ -8,6 +8,7 @@ from marshmallow import ValidationError
 from infra.core.ids import new_id
 from infra.localisation import clock
 from infra.validation.fields import IsoDate, UnitCode
+from infra.validation.schema import UNSET
 from services.campaign.conversations.schemas import VoidRequest
 from services.campaign.fields import (
     FIRST_DAY,
@@ -66,6 +67,8 @@ class DeviceVoidRequest(VoidRequest):
     logged_by: PhoneSubject
     on: Annotated[date, IsoDate(FIRST_DAY)]
     as_of: datetime | None = None
+    canvass_started_at: datetime | None = UNSET
+    """The row's value, even if it is null. Without the field, all the phone's rows are voided."""
 
     def __post_init__(self) -> None:
         if self.on > clock.today():

@@ -67,7 +67,10 @@ def test_broad_membership_scope_includes_registering_people(scope: str) -> None:
 def test_device_token_carries_its_session_and_no_resource() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     session = LinkSession(
-        uuid4(), datetime(2026, 5, 1, 17, tzinfo=UTC), datetime(2026, 5, 1, 21, tzinfo=UTC)
+        uuid4(),
+        datetime(2026, 5, 1, 17, tzinfo=UTC),
+        datetime(2026, 5, 1, 21, tzinfo=UTC),
+        canvass_started_at=datetime(2026, 5, 1, 16, 0, 0, 123456, tzinfo=UTC),
     )
     token = tokens.sign("phone", "campaign:report", "1280", 60, session=session)
     holder = tokens.caller(f"Bearer {token}")

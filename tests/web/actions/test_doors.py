@@ -238,3 +238,13 @@ def test_void_reports_of_a_day(trial, page, embedded):
     doors = tallied_doors(UNIT, phone["area_id"], conversation=2, declined=1)
     ok(embedded.call("POST", "campaign", "/phone-reports", doors, phone["token"]))
     trial("/doors/day", lambda: press_action(page, "Stryk rapporterna"), "Stryk rapporterna")
+
+
+@pytest.mark.action(SCREENS + "results/day:voidReports:button")
+def test_void_reports_of_one_canvass(trial, page, embedded):
+    (phone,) = start_canvass(embedded, phones=1)
+    report = {"unit": UNIT, "arena": "door", "held_on": str(clock.today())}
+    without_canvass = {**report, "logged_by": phone["assignee"]}
+    ok(embedded.call("POST", "campaign", "/conversations", without_canvass))
+    button = page.get_by_role("button", name="dörrknackningen från")
+    trial("/doors/day", button.click, "Stryk rapporterna")

@@ -1,17 +1,27 @@
 /**
  * `/doors/day`: one day at the doors, with its totals, its phones and its topics.
  *
- * Volunteers have no accounts, so the table has a row for each phone. The API calls such a row a reporter, and identifies
- * the phone by `logged_by`. Reports that came from no phone share one row, whose `logged_by` is null.
+ * Volunteers have no accounts, so the table has a row for each phone and canvass. The API calls such a row a reporter,
+ * and identifies it by `logged_by` and `canvass_started_at`. Reports from no phone share one row, whose `logged_by` is null.
  *
- * A row has all that the phone has reported for the day, at doors and elsewhere, whenever it arrived. Its void removes
+ * A row has all that the phone has reported there that day, at doors and elsewhere, whenever it arrived. Its void removes
  * just that: `as_of` keeps what has arrived since the page read the results.
  */
 
 /** @import { Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
 import { renderTopicBars } from "../../../features/topics.js";
-import { addDays, capitalise, formatDay, formatLongDay, formatNumber, today } from "../../../texts/formats.js";
+import {
+  addDays,
+  capitalise,
+  dayOf,
+  formatDay,
+  formatInstant,
+  formatLongDay,
+  formatNumber,
+  formatTime,
+  today,
+} from "../../../texts/formats.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button, card, emptyState, page } from "../../../ui/layout.js";
 import { confirmAndMutate } from "../../../ui/mutation.js";
@@ -24,7 +34,7 @@ import { backTo } from "../sections.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["DoorResultsResponse"]} Results */
-/** @typedef {Campaign["ReporterResult"]} Reporter */
+/** @typedef {Campaign["ReporterResult"] & { canvass: string | null }} Reporter */
 
 /** The server deletes each door's outcome this long after its area's round has ended, so an older day may lack doors. */
 const DOOR_RETENTION_DAYS = 30;
@@ -33,14 +43,34 @@ const DOOR_RETENTION_DAYS = 30;
 export default function doorResults({ unit, query }) {
   const on = query.get("on") ?? undefined;
   const day = createResource(() => get("/campaign/door-results", { query: { unit: unit.code, on } }));
-  const table = reporterTable((reporter) => day.value && voidReports(unit.code, day.value, reporter));
+  const table = reporterTable((row) => day.value && voidReports(unit.code, day.value, row));
   /** @param {Results} value */
   const renderContent = (value) =>
     value.reporters.length
       ? html`${renderDayCard(value, renderTotals(value))}
-          <div class="split">${card({ title: t("results.phones") }, table.render(value.reporters))}${renderTopicsCard(value)}</div>`
+          <div class="split">${card({ title: t("results.phones") }, table.render(rowsOf(value)))}${renderTopicsCard(value)}</div>`
       : renderDayCard(value, emptyState(t("results.none")));
   return () => page({ title: t("results.title"), back: backTo("doors") }, renderResource(day, renderContent));
+}
+
+/**
+ * Names the canvass in the rows of a phone that has several.
+ * @param {Results} results
+ * @returns {Reporter[]}
+ */
+const rowsOf = ({ on, reporters }) =>
+  reporters.map((row) => {
+    const hasSeveral = reporters.some((other) => other !== row && other.logged_by === row.logged_by);
+    const start = row.canvass_started_at;
+    const format = start && dayOf(start) === on ? formatTime : formatInstant;
+    const canvass = start ? t("results.canvass", { start: format(start) }) : t("results.no_canvass");
+    return { ...row, canvass: hasSeveral ? canvass : null };
+  });
+
+/** @param {Reporter} reporter */
+function rowName({ logged_by, canvass }) {
+  const name = phoneName(logged_by ?? "");
+  return canvass ? `${name} (${canvass})` : name;
 }
 
 /**
@@ -84,7 +114,7 @@ function renderTopicsCard({ on, topics }) {
 function voidReports(unit, { on, as_of }, reporter) {
   const logged_by = reporter.logged_by ?? "";
   const question = {
-    title: t("results.void_title", { name: phoneName(logged_by) }),
+    title: t("results.void_title", { name: rowName(reporter) }),
     message: t("results.void_about", {
       conversations: t("results.conversation_count", { count: reporter.conversations }),
       knocks: t("results.knock_count", { count: reporter.doors }),
@@ -94,7 +124,7 @@ function voidReports(unit, { on, as_of }, reporter) {
   };
   return confirmAndMutate(question, async () => {
     const { conversations } = await post("/campaign/conversations/void", {
-      body: { unit, logged_by, on, as_of, reason: "withdrawn" },
+      body: { unit, logged_by, canvass_started_at: reporter.canvass_started_at, on, as_of, reason: "withdrawn" },
     });
     return { successMessage: t("phones.reports_voided", { count: conversations }) };
   });
@@ -107,11 +137,12 @@ function renderConversationsCell({ conversations, elsewhere }) {
 }
 
 /** @param {Reporter} reporter */
-function renderNameCell({ logged_by, areas }) {
+function renderNameCell({ logged_by, canvass, areas }) {
   const links = areas.map(
     ({ id, name }) => html`<small class="detail"><a href=${buildUrl(`/doors/areas/${id}`)}>${name}</a></small>`,
   );
-  return html`${logged_by ? phoneName(logged_by) : t("results.by_officers")}${links}`;
+  const detail = canvass ? html`<small class="detail">${capitalise(canvass)}</small>` : nothing;
+  return html`${logged_by ? phoneName(logged_by) : t("results.by_officers")}${detail}${links}`;
 }
 
 /**
@@ -124,11 +155,11 @@ function reporterTable(onVoid) {
     reporter.logged_by &&
     button(t("results.void"), () => onVoid(reporter), {
       variant: "tertiary",
-      ariaContext: phoneName(reporter.logged_by),
+      ariaContext: rowName(reporter),
     });
   return new Table({
     label: t("results.phones"),
-    key: (row) => row.logged_by ?? "",
+    key: (row) => `${row.logged_by} ${row.canvass_started_at}`,
     empty: nothing,
     columns: [
       { label: t("doors.phone"), cell: renderNameCell },

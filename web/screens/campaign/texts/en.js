@@ -554,6 +554,8 @@ export default {
     "Doors that were reported one by one are deleted after 30 days, and may be missing here. The conversations stay.",
   "results.phones": "Phone by phone",
   "results.by_officers": "Without a phone",
+  "results.canvass": "canvass from {start}",
+  "results.no_canvass": "other reports",
   "results.topics": "The day's topics",
   "results.topics_tomorrow": "The topics appear tomorrow, so that no topic can be tied to a door.",
   "results.no_topics": "There are no topics to show. They appear on the day after their report arrived.",

@@ -539,6 +539,8 @@ export default {
   "results.old": "Dörrar som rapporterats en och en raderas efter 30 dagar, och kan saknas här. Samtalen finns kvar.",
   "results.phones": "Telefon för telefon",
   "results.by_officers": "Utan telefon",
+  "results.canvass": "dörrknackningen från {start}",
+  "results.no_canvass": "övriga rapporter",
   "results.topics": "Dagens ämnen",
   "results.topics_tomorrow": "Ämnena visas i morgon, så att inget ämne kan knytas till en dörr.",
   "results.no_topics": "Det finns inga ämnen att visa. De visas dagen efter att rapporten kom.",

@@ -120,17 +120,22 @@ def select_visible_topics(*conditions: ColumnElement[bool]) -> Subquery:
     today = clock.today()
     midnight = clock.local_midnight(today)
     left = func.sum(Conversation.count)
-    conversations = case((TopicCount.conversations < left, TopicCount.conversations), else_=left)
-    return (
-        select(TopicCount.month, TopicCount.topic, conversations.label("conversations"))
-        .join(Conversation, Conversation.topic_group == TopicCount.topic_group)
-        .where(
-            *conditions,
-            TopicCount.logged_on < today,
-            Conversation.voided_at.is_(None) | (Conversation.voided_at >= midnight),
-            # A correction is the only report that joins a group after the group's day.
-            Conversation.corrects.is_(None) | (Conversation.logged_at < midnight),
-        )
-        .group_by(TopicCount.topic_group, TopicCount.topic)
-        .subquery()
+    limited = case((TopicCount.conversations < left, TopicCount.conversations), else_=left)
+    # With a join instead, PostgreSQL reads all conversations even for a single branch.
+    conversations = select(limited).where(
+        Conversation.topic_group == TopicCount.topic_group,
+        Conversation.voided_at.is_(None) | (Conversation.voided_at >= midnight),
+        # A correction is the only report that joins a group after the group's day.
+        Conversation.corrects.is_(None) | (Conversation.logged_at < midnight),
     )
+    counts = (
+        select(
+            TopicCount.month,
+            TopicCount.topic,
+            conversations.correlate(TopicCount).label("conversations"),
+        )
+        .where(*conditions, TopicCount.logged_on < today)
+        .cte()
+        .prefix_with("MATERIALIZED")
+    )
+    return select(counts).where(counts.c.conversations.is_not(None)).subquery()

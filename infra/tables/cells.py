@@ -3,15 +3,10 @@
 import re
 import unicodedata
 from contextlib import suppress
-from datetime import datetime
-from typing import Literal
 
-from infra.localisation import clock
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
 from infra.localisation.country.phones import CALLING_CODE, MAX_NATIONAL_DIGITS
 from infra.programme.current import PROGRAMME
-
-DateOrder = Literal["dmy", "mdy"]
 
 INVISIBLE = re.compile("[\u00ad\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]")
 TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
@@ -37,15 +32,7 @@ COUNT = re.compile(
 )
 NUMBER_FIELDS = ("personal_number", "member_number", "recruited_by", "phone", "unit")
 
-TIME = r"(?:[ T][0-9]{1,2}[:.][0-9:.]+(?: ?[AP]M)?)?"
-YEAR_FIRST = re.compile(rf"([0-9]{{4}})[-/.]([0-9]{{1,2}})[-/.]([0-9]{{1,2}}){TIME}")
-YEAR_LAST = re.compile(rf"([0-9]{{1,2}})([-/.])([0-9]{{1,2}})[-/. ]([0-9]{{4}}){TIME}")
-COMPACT_DAY = re.compile(r"([0-9]{4})([0-9]{2})([0-9]{2})")
-SHORT_YEAR = re.compile(rf"[0-9]{{6}}|[0-9]{{1,2}}[-/.][0-9]{{1,2}}[-/.][0-9]{{1,2}}{TIME}")
-SERIAL_DAY = re.compile(r"[0-9]{5}(?:[.,][0-9]+)?")
 ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
-
-UNCLEAR_ORDER = "Day and month can be in either order. Choose the date order: dmy or mdy."
 
 HAS_ZERO_CODES = any(re.fullmatch("0[0-9]{3}", unit.code) for unit in PROGRAMME.units)
 """Whether some units have a code of four digits that begins with a zero."""
@@ -101,36 +88,6 @@ def whole_number(text: str) -> int:
 def restore_unit_code(text: str) -> str:
     """Restore the leading zero of a three-digit code, so `114` becomes `0114`."""
     return text.zfill(4) if HAS_ZERO_CODES and re.fullmatch("[0-9]{3}", text) else text
-
-
-def iso_day(text: str, order: DateOrder | None = None) -> str:
-    """Reformat a date as YYYY-MM-DD, or raise ValueError. An impossible day is not detected."""
-    if match := YEAR_FIRST.fullmatch(text) or COMPACT_DAY.fullmatch(text):
-        year, month, day = match.groups()
-    elif match := YEAR_LAST.fullmatch(text):
-        day, separator, month, year = match.groups()
-        # Even 25/3/2024 needs an explicit order, because a spreadsheet may have swapped day and
-        # month in other rows.
-        if order is None and separator != ".":
-            raise ValueError(UNCLEAR_ORDER)
-        if order == "mdy":
-            day, month = month, day
-    else:
-        return _day_of_instant(text)
-    return f"{year}-{month:0>2}-{day:0>2}"
-
-
-def _day_of_instant(text: str) -> str:
-    if SHORT_YEAR.fullmatch(text):
-        raise ValueError("The year has two digits. Write the day as YYYY-MM-DD.")
-    if SERIAL_DAY.fullmatch(text):
-        # A serial date is ambiguous: it counts days from either 1900 or 1904.
-        raise ValueError("The cell has a number. Format the column as dates, and save again.")
-    with suppress(ValueError, OverflowError):
-        instant = datetime.fromisoformat(text)
-        if instant.tzinfo is not None:
-            return clock.day_of(instant).isoformat()
-    raise ValueError("Not a day. Write it as YYYY-MM-DD.")
 
 
 def _restore_phone(text: str) -> str:

@@ -8,12 +8,11 @@ by looking at all of the file's dates.
 import re
 from calendar import monthrange
 from contextlib import suppress
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 
 from infra.localisation import clock
 from infra.localisation.texts import CATALOGUES
-from infra.tables.cells import SERIAL_DAY, TIME, iso_day
 
 SERIAL_ZERO = date(1899, 12, 30)
 """The day from which spreadsheets count their serial dates."""
@@ -28,6 +27,10 @@ MONTHS = {
     for number, name in enumerate(names.split(), start=1)
 }
 
+TIME = r"(?:[ T][0-9]{1,2}[:.][0-9:.]+(?: ?[AP]M)?)?"
+YEAR_FIRST = re.compile(rf"([0-9]{{4}})[-/.]([0-9]{{1,2}})[-/.]([0-9]{{1,2}}){TIME}")
+COMPACT_DAY = re.compile(r"([0-9]{4})([0-9]{2})([0-9]{2})")
+SERIAL_DAY = re.compile(r"[0-9]{5}(?:[.,][0-9]+)?")
 THREE_NUMBERS = re.compile(rf"(\d\d?)([-/.]) ?(\d\d?)[-/. ]+(\d\d|\d{{4}}){TIME}")
 """Such as "3/4/2020". The groups are a number, the separator, and the two other numbers."""
 SIX_DIGITS = re.compile(r"(\d\d)()(\d\d)(\d\d)")
@@ -93,7 +96,10 @@ def _year(digits: str, years_ahead: int) -> int:
 
 
 def read_unambiguous(text: str, years_ahead: int) -> Day:
-    """Parse a serial date ("43924"), "2020-04", "April 2020", "3 April 2020" or a year."""
+    """Parse a serial date ("43924"), "2020-04", "April 2020", "3 April 2020" or a year.
+
+    Raises ValueError or OverflowError if the text is no date.
+    """
     if SERIAL_DAY.fullmatch(text):
         return Day(SERIAL_ZERO + timedelta(days=int(text[:5])))
     if match := YEAR_MONTH.fullmatch(text) or MONTH_YEAR.fullmatch(text):
@@ -108,4 +114,14 @@ def read_unambiguous(text: str, years_ahead: int) -> Day:
         return Day(date(_year(year, years_ahead), month, int(day)))
     if match := YEAR.fullmatch(text) or SHORT_YEAR.fullmatch(text):
         return Day(date(_year(match[1], years_ahead), 1, 1), "year")
-    return Day(date.fromisoformat(iso_day(text)))
+    if match := YEAR_FIRST.fullmatch(text) or COMPACT_DAY.fullmatch(text):
+        return Day(date(*map(int, match.groups())))
+    return Day(_day_of_instant(text))
+
+
+def _day_of_instant(text: str) -> date:
+    """Return the installation's day at an instant with a time zone, such as 2020-04-02T23:00Z."""
+    instant = datetime.fromisoformat(text)
+    if instant.tzinfo is None:
+        raise ValueError("no time zone")
+    return clock.day_of(instant)

@@ -12,8 +12,9 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import date
+from typing import Literal
 
-from infra.tables.cells import ISO_DAY, UNCLEAR_ORDER, plain_number
+from infra.tables.cells import ISO_DAY, plain_number
 from infra.tables.date_formats import (
     YEAR_IS_LAST,
     YEAR_IS_UNCLEAR,
@@ -23,6 +24,9 @@ from infra.tables.date_formats import (
     shape_of,
 )
 
+DateOrder = Literal["dmy", "mdy", "ymd"]
+
+UNCLEAR_ORDER = "The file's dates do not show the order of day, month and year."
 SHAPES = (YEAR_IS_LAST, YEAR_IS_UNCLEAR)
 FIRST_YEAR = 1900
 
@@ -88,9 +92,13 @@ class Days:
 
     def exact(self, text: str) -> date:
         """Return a whole day that is beyond doubt, or raise ValueError with the remedy."""
-        choices = self.choices_for(text)
-        if choices and self._chosen.get(shape_of(text)) not in choices:
-            possible = set(read_in_each_order(self._with_zero(text), years_ahead=1).values())
+        readings = read_in_each_order(self._with_zero(text), years_ahead=1)
+        if readings and (chosen := self._chosen.get(shape_of(text))):
+            if chosen not in readings:
+                raise ValueError(f"Not a day in the order {chosen}. Write it as YYYY-MM-DD.")
+            return readings[chosen]
+        if self.choices_for(text):
+            possible = set(readings.values())
             if len(possible) != 1:
                 raise ValueError(UNCLEAR_ORDER)
             return possible.pop()

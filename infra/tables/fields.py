@@ -1,15 +1,10 @@
 """Converts a cell's text to the type of the field that it is mapped to."""
 
-import re
 from typing import Any
 
 from marshmallow import Schema, fields
 
-from infra.tables.cells import (
-    DateOrder,
-    iso_day,
-    plain_number,
-)
+from infra.tables.cells import whole_number
 from infra.validation.fields import IsoDate, StrictBool, StrictInt
 from infra.validation.partial_dates import PartialDay
 
@@ -20,7 +15,6 @@ TYPES = {
     PartialDay: "date",
     fields.List: "array",
 }
-INTEGER = re.compile(r"-?[0-9]{1,18}")
 BOOLEANS = {
     **dict.fromkeys(("true", "yes", "ja", "sant", "1"), True),
     **dict.fromkeys(("false", "no", "nej", "falskt", "0"), False),
@@ -38,19 +32,17 @@ def types_of(schema: Schema, prefix: str = "") -> dict[str, str]:
     return types
 
 
-def convert(text: str, field_type: str, date_order: DateOrder | None) -> Any:
-    """Convert cell text to a JSON value of `field_type`. Raises ValueError if it cannot."""
+def convert(text: str, field_type: str) -> Any:
+    """Convert cell text to a JSON value of `field_type`. Raises ValueError if it cannot.
+
+    A date is read by `days.py` instead, because its meaning depends on the file's other dates.
+    """
     if field_type == "integer":
-        text = plain_number(text)
-        if not INTEGER.fullmatch(text):
-            raise ValueError("Not a whole number.")
-        return int(text)
+        return whole_number(text)
     if field_type == "boolean":
         if text.lower() not in BOOLEANS:
             raise ValueError("Not true or false.")
         return BOOLEANS[text.lower()]
-    if field_type == "date":
-        return iso_day(text, date_order)
     if field_type == "array":
         return [part.strip() for part in text.split("|") if part.strip()]
     return text

@@ -1,7 +1,7 @@
 """Asks the operator which field each column of an imported file contains, and saves the answers."""
 
 import tomllib
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from itertools import islice
 from pathlib import Path
 
@@ -9,29 +9,31 @@ import click
 import orjson
 from rich.table import Table as RichTable
 
+from infra.tables.cells import plain_number
 from infra.tables.tables import Table
 from samtal.terminal import stdout_console
 from services.membership.importing.files.columns import (
+    SKIPPED,
     Columns,
     check_columns,
     fields_of_row,
     with_name_parts,
 )
-from services.membership.importing.files.header_guesses import propose_columns
+from services.membership.importing.files.header_guesses import header_test, propose_columns
 
 PREVIEW_ROWS = 10
 
 
 def choose_columns(
-    table: Table, fields: Collection[str], file: Path | None, remembered: Path, is_terminal: bool
+    table: Table, fields: Mapping[str, str], file: Path | None, remembered: Path, is_terminal: bool
 ) -> Columns:
     """Return the mapping from the table's column headers to field names.
 
-    Known headers are mapped automatically. `file` is an optional mapping file, and `remembered` is
-    the file of saved answers.
+    `fields` has the type of each field. Known headers are mapped automatically. `file` is an
+    optional mapping file, and `remembered` is the file of saved answers.
 
     On a terminal without a mapping file, the user is asked about unknown columns. Otherwise,
-    unknown columns raise ClickException.
+    they are left out, unless one of them may hold a field, which raises ClickException.
     """
     if file is None and all(name in fields for name in table.columns if name):
         return {name: name for name in table.columns if name}
@@ -43,14 +45,29 @@ def choose_columns(
         _confirm(table, columns)
         write_columns(remembered, {**chosen, **columns})
         return columns
-    if unknown:
+    doubtful = [name for name in unknown if _may_hold_field(table, name, fields, columns)]
+    columns = {name: columns.get(name, SKIPPED) for name in table.columns if name}
+    if doubtful:
         raise click.ClickException(
-            f"{table.path.name} has columns that are not known: {', '.join(unknown)}. Write these "
-            "lines to a file, and pass it with --columns. An empty text leaves a column out, and "
-            "a field can have only one column.\n"
-            + _as_toml({name: columns.get(name, "") for name in table.columns if name}).rstrip()
+            f"{table.path.name} has columns whose meaning is unclear: {', '.join(doubtful)}. Write "
+            "these lines to a file, correct them, and pass it with --columns. An empty text leaves "
+            f"a column out, and a field can have only one column. Fields: {', '.join(fields)}.\n"
+            + _as_toml(columns).rstrip()
         )
     return check_columns(columns, fields)
+
+
+def _may_hold_field(table: Table, name: str, fields: Mapping[str, str], columns: Columns) -> bool:
+    """Return whether leaving out a column that has no field could give wrong values.
+
+    That is so if its header means a field that another column has taken, as with "Date" and "Day".
+    It is also so for a column of numbers in a file without a count, whose rows would count as 1.
+    """
+    if header_test(fields, {})(name):
+        return True
+    if all(field in columns.values() for field, kind in fields.items() if kind == "integer"):
+        return False
+    return any(plain_number(row.cells.get(name, "")).isdecimal() for row in table.records())
 
 
 def chosen_columns(file: Path | None, remembered: Path) -> Columns:

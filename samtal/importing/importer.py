@@ -11,11 +11,12 @@ import click
 from infra.core.chunks import in_chunks
 from infra.core.errors import Invalid, describe_errors, invalid
 from infra.programme.tree import KINDS, ROOT
-from infra.tables.cells import DateOrder, restore
+from infra.tables.cells import restore
+from infra.tables.days import SHAPES, DateOrder, Days
 from infra.tables.fields import convert
 from infra.tables.rejects import header_line, rejected_line
 from infra.tables.tables import Row, Table
-from samtal.client import Client, Refused, Unreachable
+from samtal.client import Client, Json, Refused, Unreachable
 from samtal.importing.summary import Summary
 from samtal.importing.upload import PURPOSE
 from services.membership.importing.files.columns import Columns, fields_of_row
@@ -66,9 +67,11 @@ class Importer:
         last_row = table.header_row
         try:
             for batch in in_chunks(self._items(table, columns), BATCH_SIZE):
-                for row, status, problem in self._send(batch):
-                    summary.counts[status] += 1
-                    if status == "rejected":
+                for row, result, problem in self._send(batch):
+                    summary.counts[result["status"]] += 1
+                    if result.get("dropped_topics"):
+                        summary.with_dropped_topics.append(row.number)
+                    if result["status"] == "rejected":
                         summary.rejected[problem].append(row.number)
                         rejects.write(rejected_line(table.columns, row.texts, problem))
                 last_row = batch[-1].row.number
@@ -82,21 +85,32 @@ class Importer:
 
     def _items(self, table: Table, columns: Columns) -> Iterator[Item]:
         first_rows: dict[RecordKey, int] = {}
-        for row in table.rows():
+        orders = dict.fromkeys(SHAPES, self.date_order) if self.date_order else {}
+        days = Days(self._date_texts(table, columns), orders)
+        for row in table.records():
             if row.problem:  # The file's reader could not make sense of the row.
                 yield Item(row, body={}, error=row.problem)
                 continue
             try:
-                body = self._body(row, columns)
+                body = self._body(self._cells(row, columns), days)
                 remember_or_reject_repeat(first_rows, row.number, body)
             except Invalid as error:
                 yield Item(row, body={}, error=describe_errors(error.detail, error.errors))
             else:
                 yield Item(row, body)
 
-    def _body(self, row: Row, columns: Columns) -> dict[str, Any]:
-        cells = {name: text for name, text in fields_of_row(row, columns).items() if text}
-        body = build_body(self.fields, {**self.defaults, **cells}, self.date_order)
+    def _cells(self, row: Row, columns: Columns) -> dict[str, str]:
+        """Return the row's texts by field, with the defaults filled in."""
+        cells = fields_of_row(row, columns)
+        return cells | {name: text for name, text in self.defaults.items() if not cells.get(name)}
+
+    def _date_texts(self, table: Table, columns: Columns) -> Iterator[str]:
+        for row in table.records():
+            cells = self._cells(row, columns)
+            yield from (text for name, text in cells.items() if self.fields[name] == "date")
+
+    def _body(self, cells: Mapping[str, str], days: Days) -> dict[str, Any]:
+        body = build_body(self.fields, cells, days)
         if body.keys().isdisjoint(self.keys):
             raise invalid(self.keys[0], f"Missing. Each row needs {' or '.join(self.keys)}.")
         if unit := body.get("unit", self.unit):
@@ -138,30 +152,34 @@ class Importer:
             raise invalid("member_number", "No member has this number.")
         return str(response["items"][0]["id"])
 
-    def _send(self, batch: list[Item]) -> Iterator[tuple[Row, str, str]]:
-        """Send the valid rows. Yield every row with its status, and why it is rejected."""
+    def _send(self, batch: list[Item]) -> Iterator[tuple[Row, Json, str]]:
+        """Send the valid rows. Yield every row with its result, and why it is rejected."""
         body = {"items": [item.body for item in batch if not item.error]}
         results = iter(self.client.post(self.service, f"{self.path}/batch", body)["results"])
         for item in batch:
             if item.error:
-                yield item.row, "rejected", item.error
+                yield item.row, {"status": "rejected"}, item.error
             else:
                 result = next(results)
-                yield item.row, result["status"], describe_errors("", result.get("errors", {}))
+                yield item.row, result, describe_errors("", result.get("errors", {}))
 
 
-def build_body(
-    types: Mapping[str, str], cells: Mapping[str, str], date_order: DateOrder | None = None
-) -> dict[str, Any]:
-    """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
+def build_body(types: Mapping[str, str], cells: Mapping[str, str], days: Days) -> dict[str, Any]:
+    """Build a request body from a row's cells. Raises Invalid for bad values."""
     body = {}
     errors = {}
     for name, text in cells.items():
         if not text:
+            if types[name] == "integer":  # The API would count its default, which is a guess.
+                errors[name] = ["Is empty. Write the number, or remove the row."]
             continue
         try:
             # `restore` undoes a spreadsheet's damage, such as a unit code's lost leading zero.
-            body[name] = convert(restore(name, text), types[name], date_order)
+            restored = restore(name, text)
+            if types[name] == "date":
+                body[name] = days.exact(restored).isoformat()
+            else:
+                body[name] = convert(restored, types[name])
         except ValueError as error:
             errors[name] = [str(error)]
     if errors:

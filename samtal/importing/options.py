@@ -7,7 +7,7 @@ from typing import Any
 
 import click
 
-from infra.tables.cells import DateOrder
+from infra.tables.days import DateOrder
 from infra.tables.tables import Layout
 
 EXISTING_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -46,8 +46,8 @@ def table_options(function: Command) -> Command:
         ),
         click.option(
             "--date-order",
-            type=click.Choice(["dmy", "mdy"]),
-            help="Whether 1/3/2024 is the first of March (dmy) or the third of January (mdy).",
+            type=click.Choice(["dmy", "mdy", "ymd"]),
+            help="Whether 1/3/24 is 1 March (dmy), 3 January (mdy) or 24 March 2001 (ymd).",
         ),
         click.option(
             "--rejects",

@@ -6,7 +6,8 @@ from collections.abc import Collection
 import click
 
 from infra import config
-from infra.tables.cells import UNCLEAR_ORDER, restore_unit_code
+from infra.tables.cells import restore_unit_code
+from infra.tables.days import UNCLEAR_ORDER
 from samtal.client import Client
 from samtal.demo.separation import check_not_demo
 from samtal.importing.options import (
@@ -34,9 +35,10 @@ def code_of_unit(client: Client, name: str, kinds: Collection[str] = HOME_KINDS)
 
 def report_and_exit_if_rejected(summary: Summary, options: TableOptions) -> None:
     """Print the summary. Exits with status 1 if a row was rejected."""
+    print_lines(summary.omissions())
     print_lines(summary.rejections(), err=True)
     if any(UNCLEAR_ORDER in problem for problem in summary.rejected):
-        click.echo("--date-order chooses the order of day and month.", err=True)
+        click.echo("Choose the order with --date-order dmy, mdy or ymd.", err=True)
     if summary.rejected and options.rejects is None:
         click.echo("--rejects FILE writes every rejected row to a file, to correct.", err=True)
     click.echo(f"{options.file.name}: {summary.totals()}")

@@ -12,6 +12,14 @@ class Summary:
     """The number of rows for each result status."""
     rejected: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))
     """The row numbers of rejected rows, grouped by reason."""
+    with_dropped_topics: list[int] = field(default_factory=list)
+    """The numbers of the rows that were imported without some of their topics."""
+
+    def omissions(self) -> list[str]:
+        if not self.with_dropped_topics:
+            return []
+        rows = name_rows(self.with_dropped_topics)
+        return [f"Topics that the party's or the campaign's list lacks are not counted: {rows}."]
 
     def totals(self) -> str:
         return ", ".join(f"{count} {status}" for status, count in self.counts.items())

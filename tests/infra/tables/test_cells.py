@@ -4,7 +4,7 @@ import pytest
 
 from infra.localisation.country.phones import normalise_phone
 from infra.tables import tables
-from infra.tables.cells import DateOrder, clean, iso_day, restore, whole_number
+from infra.tables.cells import clean, restore, whole_number
 from tests.infra.tables.spreadsheets import SAVED
 
 
@@ -76,39 +76,6 @@ def test_csv_saved_as_xlsx_is_repaired_or_refused() -> None:
     assert first.cells["Namn"] == "Åsa Öberg"
     with pytest.raises(ValueError, match="rounded"):
         restore("member_number", second.cells["Medlemsnr"])
-
-
-@pytest.mark.parametrize(
-    ("text", "order"),
-    [
-        ("2024-03-01", "mdy"),
-        ("20240301", None),
-        ("2024/3/1", None),
-        ("2024-03-01 13:45", None),
-        ("2024-02-29T23:00:00Z", None),
-        ("1.3.2024", None),
-        ("1/3/2024", "dmy"),
-        ("3/1/2024 1:45 PM", "mdy"),
-    ],
-)
-def test_unambiguous_dates_are_converted_to_iso_format(text: str, order: DateOrder | None) -> None:
-    assert iso_day(text, order) == "2024-03-01"
-
-
-@pytest.mark.parametrize(
-    ("text", "sentence"),
-    [
-        ("1/3/2024", "date order"),
-        ("25/3/2024", "date order"),
-        ("24-03-01", "two digits"),
-        ("240301", "two digits"),
-        ("45352", "Format the column as dates"),
-        ("våren 2024", "YYYY-MM-DD"),
-    ],
-)
-def test_ambiguous_dates_are_rejected(text: str, sentence: str) -> None:
-    with pytest.raises(ValueError, match=sentence):
-        iso_day(text)
 
 
 @pytest.mark.parametrize(

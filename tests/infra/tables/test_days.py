@@ -11,11 +11,15 @@ from infra.tables.days import SHAPES, Days
     "texts",
     [
         ["2024-03-01"],
+        ["20240301"],
+        ["2024/3/1"],
+        ["2024-03-01 13:45"],
+        ["2024-02-29T23:00:00Z"],
         ["1.3.2024"],
         ["1 mars 2024"],
         ["45352"],
         ["1/3/2024", "25/3/2024"],
-        ["3/1/2024", "3/25/2024"],
+        ["3/1/2024 1:45 PM", "3/25/2024"],
     ],
 )
 def test_day_is_read_in_the_order_that_fits_the_whole_file(texts: list[str]) -> None:
@@ -24,7 +28,7 @@ def test_day_is_read_in_the_order_that_fits_the_whole_file(texts: list[str]) -> 
 
 def test_unclear_order_must_be_chosen_where_it_matters() -> None:
     texts = ["1/3/2024", "3/3/2024"]
-    with pytest.raises(ValueError, match="either order"):
+    with pytest.raises(ValueError, match="do not show the order"):
         Days(texts, {}).exact("1/3/2024")
     assert Days(texts, {}).exact("3/3/2024") == date(2024, 3, 3)
     assert Days(texts, dict.fromkeys(SHAPES, "mdy")).exact("1/3/2024") == date(2024, 1, 3)
@@ -32,8 +36,21 @@ def test_unclear_order_must_be_chosen_where_it_matters() -> None:
 
 @pytest.mark.parametrize(
     ("text", "cause"),
-    [("2024", "Only the year"), ("mars 2024", "Only the month"), ("2024-02-30", "Not a day")],
+    [
+        ("2024", "Only the year"),
+        ("mars 2024", "Only the month"),
+        ("2024-02-30", "Not a day"),
+        ("i går", "Not a day"),
+        ("24-03-01", "do not show the order"),
+        ("240301", "do not show the order"),
+    ],
 )
 def test_text_that_is_no_whole_day_is_refused_with_its_cause(text: str, cause: str) -> None:
     with pytest.raises(ValueError, match=cause):
         Days([text], {}).exact(text)
+
+
+@pytest.mark.parametrize("text", ["25/3/2024", "1.3.2024"])
+def test_chosen_order_is_never_overruled(text: str) -> None:
+    with pytest.raises(ValueError, match="Not a day in the order mdy"):
+        Days([text], dict.fromkeys(SHAPES, "mdy")).exact(text)

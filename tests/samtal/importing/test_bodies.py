@@ -3,6 +3,7 @@
 import pytest
 
 from infra.core.errors import Invalid
+from infra.tables.days import Days
 from infra.tables.fields import types_of
 from infra.validation.schema import schema_of
 from samtal.importing.importer import build_body
@@ -19,7 +20,7 @@ def test_numbers_and_lists_are_converted() -> None:
         "topics": "skola| vård |",
         "workplace": "",
     }
-    assert build_body(CONVERSATION, cells) == {
+    assert build_body(CONVERSATION, cells, Days([], {})) == {
         "id": "0123",
         "unit": "0114",
         "count": 12,
@@ -27,7 +28,11 @@ def test_numbers_and_lists_are_converted() -> None:
     }
 
 
-def test_non_numeric_count_is_refused_with_field_error() -> None:
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [("tolv", "Not a whole number."), ("", "Is empty. Write the number, or remove the row.")],
+)
+def test_count_that_is_no_number_is_refused_with_field_error(text: str, message: str) -> None:
     with pytest.raises(Invalid) as refusal:
-        build_body(CONVERSATION, {"count": "tolv"})
-    assert refusal.value.errors == {"count": ["Not a whole number."]}
+        build_body(CONVERSATION, {"count": text}, Days([], {}))
+    assert refusal.value.errors == {"count": [message]}

@@ -12,7 +12,9 @@ from samtal.importing.columns import choose_columns, column_notes
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.header_guesses import header_test
 
-FIELDS = ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"]
+FIELDS = dict.fromkeys(
+    ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"], "string"
+)
 REGISTER = (
     "Förnamn;Efternamn;Födelsedat./Personnr.;Telefon mobil;E-post kontakt;"
     "Folkbokföring - Kommunkod;Medlem sedan;Medlem t.o.m."
@@ -57,8 +59,7 @@ def test_swedish_column_headers_are_recognised(tmp_path: Path) -> None:
 
 def test_answers_about_unknown_columns_are_remembered(tmp_path: Path) -> None:
     members = table(tmp_path, "Namn;Nr;Anteckning", "Svea Provsson;0701740630;Ny")
-    with pytest.raises(click.ClickException, match="not known: Nr, Anteckning"):
-        choose(members, tmp_path)
+    assert choose(members, tmp_path) == {"Namn": "name", "Nr": "", "Anteckning": ""}
 
     declined = answer(members, tmp_path, "phone\n\nn\n")
     assert declined.exit_code == 1
@@ -73,7 +74,7 @@ def test_answers_about_unknown_columns_are_remembered(tmp_path: Path) -> None:
     [
         ("Namn;Nr", '"Namn" = "name"\n"Nr" = "name"', "Two columns have the field name"),
         ("Namn;Nr", '"Namn" = "name"\n"Nr" = "fax"', "There is no field fax"),
-        ("Namn;Nr", '"Namn" = "name"', "not known: Nr"),
+        ("Namn;Full name", '"Namn" = "name"', "unclear: Full name"),
         ("Namn;Nr", '"Namn" = 5', 'write Namn as "column" = "field"'),
         ("Namn;Nr", "Namn = name", "not a TOML file"),
         ("Namn;Förnamn", '"Namn" = "name"\n"Förnamn" = "first_name"', "Two columns"),
@@ -100,7 +101,7 @@ def test_columns_file_supplements_automatic_mapping(tmp_path: Path) -> None:
 
 def test_columns_file_suggested_in_error_message_is_valid(tmp_path: Path) -> None:
     members = table(tmp_path, "Medlem;Förnamn;Efternamn;Medlem sedan;Gick med;Lag", "a;b;c;d;e;f")
-    with pytest.raises(click.ClickException, match="not known: Medlem, Gick med, Lag") as raised:
+    with pytest.raises(click.ClickException, match=r"unclear: Medlem, Gick med\.") as raised:
         choose(members, tmp_path)
     file = tmp_path / "columns.toml"
     file.write_text(raised.value.message.partition("\n")[2], encoding="utf-8")
@@ -108,7 +109,19 @@ def test_columns_file_suggested_in_error_message_is_valid(tmp_path: Path) -> Non
     assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "joined_on": "d"}
 
 
-def test_first_name_is_rejected_if_import_has_no_name_field(tmp_path: Path) -> None:
+def test_first_name_is_left_out_if_import_has_no_name_field(tmp_path: Path) -> None:
     participants = table(tmp_path, "Medlemsnr;Förnamn", "7;Svea")
-    with pytest.raises(click.ClickException, match="not known: Förnamn"):
-        choose_columns(participants, ["member_number"], None, tmp_path / "none", is_terminal=False)
+    fields = {"member_number": "string"}
+    columns = choose_columns(participants, fields, None, tmp_path / "none", is_terminal=False)
+    assert columns == {"Medlemsnr": "member_number", "Förnamn": ""}
+
+
+def test_unknown_column_of_numbers_is_left_out_only_beside_a_count(tmp_path: Path) -> None:
+    def choose_for(header: str, row: str) -> Columns:
+        fields = {"unit": "string", "count": "integer"}
+        return choose_columns(table(tmp_path, header, row), fields, None, tmp_path / "none", False)
+
+    assert choose_for("Kommun;Antal;Pratstunder", "Lund;3;12")["Pratstunder"] == ""
+    assert choose_for("Kommun;Väder", "Lund;Sol")["Väder"] == ""
+    with pytest.raises(click.ClickException, match="unclear: Pratstunder"):
+        choose_for("Kommun;Pratstunder", "Lund;12")

@@ -175,6 +175,23 @@ def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
     assert any(line.startswith("row 4: unit: Solna (0184) is not within") for line in lines)
 
 
+def test_what_a_file_of_conversations_leaves_unclear_is_named(
+    running: ServiceProcess, tmp_path: Path
+) -> None:
+    path = tmp_path / "samtal.csv"
+    rows = ["2025-01-02;;", "2025-01-02;2;rymdfart", "2/1/2025;3;"]
+    header = "id;Kommun;arena;Datum;Antal;Ämnen"
+    path.write_text("\n".join([header, *(f"{uuid4()};1281;door;{row}" for row in rows)]), "utf-8")
+
+    lines = run_import(running, "conversations", path, ok=False)
+
+    assert "row 2: count: Is empty. Write the number, or remove the row." in lines
+    assert "Topics that the party's or the campaign's list lacks are not counted: row 3." in lines
+    assert "Choose the order with --date-order dmy, mdy or ymd." in lines
+    lines = run_import(running, "conversations", path, "--date-order", "dmy", ok=False)
+    assert "samtal.csv: 1 created, 1 exists, 1 rejected" in lines
+
+
 @pytest.mark.slow
 def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     running: ServiceProcess, tmp_path: Path

@@ -47,7 +47,7 @@ def _parse_plain(field: str, text: str) -> object:
     """Validate a cell. The cache saves time, since names, postcodes and towns recur in a file."""
     if FIELD_TYPES.get(field) != "boolean" and WORDS["nothing"].fullmatch(text):
         raise ValueError("a placeholder")
-    return FIELDS[field].deserialize(convert(text, FIELD_TYPES.get(field, "string"), None))
+    return FIELDS[field].deserialize(convert(text, FIELD_TYPES.get(field, "string")))
 
 
 @dataclass

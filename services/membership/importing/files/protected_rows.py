@@ -65,6 +65,7 @@ class ScreenedFile:
     """A file's sheets, from which the rows of protected people are removed."""
 
     sheets: list[Sheet]
+    encoding: str | None
     similar_rows: dict[RowId, RowId] = field(default_factory=dict)
     """The rows that resemble a dropped row, such as a namesake's, each with that row."""
     has_changed: bool = False
@@ -79,7 +80,7 @@ class ScreenedFile:
                 raise TableError("encoding", ONLY_TEXT_IS_KEPT)
             sheets = [sheet]
         similar_rows = {RowId(*row): RowId(*dropped) for row, dropped in copy["similar_rows"]}
-        return cls(sheets, similar_rows)
+        return cls(sheets, sheets[0].encoding or None, similar_rows)
 
     def new_copy(self) -> str | None:
         """Return the screened copy as JSON, or None if no row was dropped since it was read."""
@@ -87,8 +88,7 @@ class ScreenedFile:
             return None
         similar_rows = [[list(row), list(dropped)] for row, dropped in self.similar_rows.items()]
         sheets = list(map(_pack, self.sheets))
-        encoding = self.sheets[0].encoding or None
-        copy = {"encoding": encoding, "sheets": sheets, "similar_rows": similar_rows}
+        copy = {"encoding": self.encoding, "sheets": sheets, "similar_rows": similar_rows}
         return orjson.dumps(copy).decode()
 
     def screen(self, file_name: str, answers: Mapping[str, str]) -> dict[Question, Mentions]:

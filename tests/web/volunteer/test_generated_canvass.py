@@ -19,7 +19,7 @@ from tests.support import fork_server
 from tests.support.example_counts import examples
 from tests.support.process import CACHED_FILES, SHARED
 from tests.web.conftest import site_of
-from tests.web.volunteer.generated.sequence import Canvass
+from tests.web.volunteer.generated.sequence import EVENING, Canvass
 
 REQUIRED_SEQUENCES = 4
 SEEDS = [
@@ -39,12 +39,12 @@ class Stage:
     contexts: list[BrowserContext]
     now: datetime
 
-    def next_morning(self) -> datetime:
+    def next_evening(self) -> datetime:
         """Return a start for a sequence, from which it cannot reach the goal's next year."""
         day = clock.day_of(self.now) + timedelta(days=1)
         if day.month == DECEMBER:
             day = date(day.year + 1, 1, 10)
-        return clock.local_midnight(day) + timedelta(hours=8)
+        return clock.local_midnight(day) + EVENING
 
 
 @pytest.fixture(scope="module")
@@ -66,7 +66,7 @@ def stage(browser: Browser, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 @pytest.mark.property_test
 @pytest.mark.parametrize("seed", SEEDS)
 def test_what_the_page_shows_is_counted(stage: Stage, seed: int) -> None:
-    with closing(Canvass(seed, stage.system, stage.contexts, stage.next_morning())) as canvass:
+    with closing(Canvass(seed, stage.system, stage.contexts, stage.next_evening())) as canvass:
         try:
             canvass.run()
         except Exception as error:

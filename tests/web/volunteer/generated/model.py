@@ -5,7 +5,7 @@ server's replies tell the model only whether a report has arrived and whether it
 a report counts for always comes from the screen.
 """
 
-from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any, Literal
@@ -33,6 +33,8 @@ class Report:
     taken_back_at: datetime | None = None
     """When the volunteer undid or corrected the report."""
     is_voided_by_officer: bool = False
+    row_voided_at: datetime | None = None
+    """When the officer voided it along with the phone's other reports of the day."""
     may_be_lost: bool = False
     """The page has admitted that it may never send the report, or its void."""
     is_forgotten: bool = False
@@ -40,12 +42,17 @@ class Report:
 
     id: str | None = None
     subject: str | None = None
-    arrived_on: date | None = None
+    arena: str = "door"
+    campaign_id: str | None = None
     verdict: Verdict | None = None
     has_void_arrived: bool = False
     causes: set[str] = field(default_factory=set)
     """Why the server refused the report, its door or its void. A retry may meet a new cause."""
     is_cause_shown: bool = False
+
+    @property
+    def day(self) -> date:
+        return clock.day_of(self.made_at)
 
     @property
     def is_stored(self) -> bool:
@@ -66,12 +73,19 @@ class Report:
         return self.taken_back_at if self.is_stored and not self.has_void_arrived else None
 
     @property
+    def counts_now(self) -> bool:
+        return self.is_stored and not self.has_void_arrived and not self.is_voided_by_officer
+
+    @property
     def must_count(self) -> bool:
-        if self.is_voided_by_officer or self.verdict == "refused":
-            return False
+        """Whether the report must count once its phone has sent all that it can."""
         if self.may_be_lost:
-            return self.is_stored and not self.has_void_arrived
-        return self.is_standing
+            return self.counts_now
+        return self.is_standing and not self.is_voided_by_officer and self.verdict != "refused"
+
+
+def sum_conversations(reports: Iterable[Report]) -> int:
+    return sum(report.conversations for report in reports)
 
 
 @dataclass
@@ -131,7 +145,19 @@ class Model:
         for report in self.on_phone(phone):
             report.is_forgotten = True
 
-    def note_result(self, item: dict[str, Any], result: dict[str, Any], now: datetime) -> Report:
+    def void_rows(self, subject: str, first: date, last: date, now: datetime) -> int:
+        """Void what has arrived of a phone's reports on some days. Returns their conversations."""
+        reports = [
+            report
+            for report in self.reports
+            if report.counts_now and report.subject == subject and first <= report.day <= last
+        ]
+        for report in reports:
+            report.is_voided_by_officer = True
+            report.row_voided_at = now
+        return sum_conversations(reports)
+
+    def note_result(self, item: dict[str, Any], result: dict[str, Any]) -> Report:
         """Note what the server said of an item in a phone's request. Returns the item's report."""
         is_rejected = result["status"] == "rejected"
         if "voids" in item:
@@ -148,7 +174,7 @@ class Model:
             assert not is_rejected, f"The server refused what it had stored: {report}"
             return report
         report.id = item["id"]
-        report.arrived_on = clock.day_of(now)
+        report.arena = item.get("arena", "door")
         if is_rejected:
             assert "cause" in result, f"The server names no cause for {item}: {result}"
             report.verdict = "refused"
@@ -166,14 +192,3 @@ class Model:
         assert known or new, f"The phone sent a report that nobody made, in step {step}."
         assert known or not new[0].id, f"The phone sent two reports for one tap, in step {step}."
         return (known or new)[0]
-
-    def conversations(self) -> int:
-        """The conversations that the goal must count, once the phones have sent all they can."""
-        return sum(report.conversations for report in self.reports if report.must_count)
-
-    def doors_by_outcome(self) -> Counter[str]:
-        return Counter(
-            report.outcome
-            for report in self.reports
-            if report.outcome and report.must_count and report.verdict != "stored_without_door"
-        )

@@ -1,13 +1,12 @@
-"""Compares what the phones show and what the server counts with the model of what was tapped."""
+"""Compares what the phones show and are told with the model of what was tapped."""
 
 import re
-from collections import Counter
 from datetime import datetime, timedelta
-from itertools import product
 
 from infra.localisation import clock
 from tests.web.phone import ALL_SENT
-from tests.web.volunteer.generated.model import Model, Report
+from tests.web.volunteer.generated.links import Link
+from tests.web.volunteer.generated.model import Model, Report, sum_conversations
 from tests.web.volunteer.generated.officer import Officer
 from tests.web.volunteer.generated.phones import Exchange, Phone, Screen
 
@@ -41,12 +40,25 @@ class Oracle:
         self._model = model
         self._officer = officer
         self._subjects: dict[str, str] = {}
+        self._links: dict[str, Link] = {}
+        """By phone, the link for which it has a cookie."""
         self._signed_out: set[str] = set()
         self._withdrawn: set[str] = set()
         self._warned_of: dict[str, list[Report]] = {}
         """By phone, the reports that were unsent when it last warned against signing out."""
         self._assignments: dict[tuple[str, str], str] = {}
         """The id of the latest assignment, by phone and area."""
+        self._links_by_code: dict[str, Link] = {}
+        self._canvass_campaigns: dict[str, str | None] = {}
+        """By phone, the campaign of the canvass that it joined last."""
+        self._area_campaigns: dict[str | None, str | None] = {}
+        """By assignment, the campaign for which its area was handed out."""
+
+    def link_of(self, phone: Phone) -> Link | None:
+        return self._links.get(phone.name)
+
+    def note_pairing_code(self, code: str, phone: Phone) -> None:
+        self._links_by_code[code] = self._links[phone.name]
 
     def assignment_of(self, phone: Phone) -> str | None:
         return self._assignments.get((phone.name, phone.screen.area))
@@ -62,13 +74,13 @@ class Oracle:
             self._note_door_knocking(phone, exchange)
 
     def _note_access(self, phone: Phone, exchange: Exchange) -> None:
+        if exchange.path == "/access/token":
+            self._check_access(phone, exchange.status)
         match exchange.path, exchange.status:
             case "/access/sessions", 200 | 201:
-                self._subjects[phone.name] = exchange.reply["subject"]
-                self._officer.subjects.append(exchange.reply["subject"])
-                self._signed_out.discard(phone.name)
-                self._withdrawn.discard(phone.name)
+                self._note_joining(phone, exchange.body["token"], exchange.reply["subject"])
             case ("/access/leave", 200) | ("/access/token", 401):
+                self._links.pop(phone.name, None)
                 self._signed_out.add(phone.name)
             case "/access/token", 403:
                 # This reply makes the browser delete what it stores, even if the page misses it.
@@ -76,10 +88,23 @@ class Oracle:
                 self._withdrawn.add(phone.name)
                 self._model.forget(phone.name)
 
+    def _note_joining(self, phone: Phone, secret: str, subject: str) -> None:
+        links = {link.token: link for link in self._officer.links} | self._links_by_code
+        link = links[secret]
+        link.admit(subject, self.now)
+        self._links[phone.name] = link
+        self._canvass_campaigns[phone.name] = link.campaign_id
+        self._subjects[phone.name] = subject
+        self._officer.subjects.append(subject)
+        self._signed_out.discard(phone.name)
+        self._withdrawn.discard(phone.name)
+
     def _note_door_knocking(self, phone: Phone, exchange: Exchange) -> None:
-        if exchange.path == "/campaign/areas/held" and not phone.screen.area:
+        if exchange.path == "/campaign/areas/held":
             for area in exchange.reply["items"]:
-                self._assignments[phone.name, area["name"]] = area["assignment_id"]
+                self._area_campaigns[area["assignment_id"]] = (area["campaign"] or {}).get("id")
+                if not phone.screen.area:
+                    self._assignments[phone.name, area["name"]] = area["assignment_id"]
         elif exchange.path == "/campaign/areas/hand-out":
             self._check_one_area_each(phone)
         elif exchange.path.endswith("/release"):
@@ -87,9 +112,18 @@ class Oracle:
             self._officer.causes.add("taken_back")
         elif exchange.path == "/campaign/phone-reports":
             for item, result in zip(exchange.body["items"], exchange.reply["results"], strict=True):
-                report = self._model.note_result(item, result, self.now)
-                report.subject = report.subject or self._subjects[phone.name]
+                report = self._model.note_result(item, result)
+                if report.is_stored and not report.subject:
+                    report.subject = self._subjects[phone.name]
+                    report.campaign_id = self._expected_campaign(phone, report)
                 self._check_cause_is_real(report)
+
+    def _expected_campaign(self, phone: Phone, report: Report) -> str | None:
+        """Return the canvass's campaign. Without one, a door counts for its area's campaign."""
+        campaign_id = self._canvass_campaigns[phone.name]
+        if not campaign_id and report.area and report.verdict == "stored":
+            campaign_id = self._area_campaigns[report.assignment_id]
+        return self._officer.if_open(campaign_id, report.day)
 
     def note_question(self, phone: Phone, question: str) -> None:
         if "Logga ut ändå?" in question:
@@ -122,6 +156,12 @@ class Oracle:
         if self.now - phone.line_since >= MAX_WAIT:
             self.check_sent(phone, before=self.now - MAX_WAIT)
 
+    def _check_access(self, phone: Phone, status: int) -> None:
+        """Only a withdrawal, or a week after the canvass, keeps a phone from sending."""
+        if link := self.link_of(phone):
+            expected = link.expected_token_status(self._subjects[phone.name], self.now)
+            assert status == expected, f"{phone.name} gets {status} for a token, not {expected}."
+
     def check_sent(self, phone: Phone, before: datetime) -> None:
         """With coverage and access, the server has heard of all that was tapped before a time."""
         if phone.line != "good" or self.is_signed_out(phone):
@@ -136,15 +176,35 @@ class Oracle:
         reports = [
             report
             for report in self._model.on_phone(phone.name)
-            if report.is_standing and clock.day_of(report.made_at) == clock.day_of(self.now)
+            if report.is_standing and report.day == clock.day_of(self.now)
         ]
-        saved = sum(report.conversations for report in reports)
-        refused = sum(report.conversations for report in reports if report.verdict == "refused")
-        shown = int("".join(filter(str.isdigit, phone.screen.heading)))
+        saved = sum_conversations(reports)
+        refused = sum_conversations(report for report in reports if report.verdict == "refused")
+        # The officer's voids reach a phone with some reply, also those of a phone paired with it.
+        voided = sum_conversations(
+            report
+            for report in self._model.reports
+            if report.is_voided_by_officer and report.subject == self._subjects[phone.name]
+        )
+        least = saved - refused - voided
+        most = saved
         # Until all is sent, the replies with some refusals may not have reached the page.
-        most = saved - refused if phone.screen.queue == ALL_SENT else saved
-        assert saved - refused <= shown <= most, (
-            f"{phone.name} shows {shown} conversations, of {saved} saved and {refused} refused."
+        if phone.screen.queue == ALL_SENT:
+            most -= refused + self._count_voids_told(reports)
+        shown = int("".join(filter(str.isdigit, phone.screen.heading)))
+        assert least <= shown <= most, (
+            f"{phone.name} shows {shown} conversations, "
+            f"of {saved} saved, {refused} refused and {voided} voided."
+        )
+
+    @staticmethod
+    def _count_voids_told(reports: list[Report]) -> int:
+        """Return the conversations whose row was voided before the phone's latest report."""
+        sent_times = [report.made_at for report in reports if report.verdict]
+        return sum_conversations(
+            report
+            for report in reports
+            if report.row_voided_at and report.row_voided_at < max(sent_times)
         )
 
     def _check_door_marks(self, phone: Phone) -> None:
@@ -171,9 +231,13 @@ class Oracle:
         at_door = self._model.at_door(report.area, report.door)
         if any(other.conversations for other in at_door if other is not report):
             causes.add("door_counted")
-        if sum(other.conversations for other in self._model.reports) > MAX_CONVERSATIONS_PER_DAY:
+        if sum_conversations(self._model.reports) > MAX_CONVERSATIONS_PER_DAY:
             causes.add("daily_limit")
-        if clock.day_of(report.made_at) < clock.day_of(self.now):
+        if any(link.is_ended_early and link.until < report.made_at for link in self._officer.links):
+            causes.add("taken_back")
+        # An earlier day's report must count, unless the phone has since joined a later canvass.
+        link = self._links.get(report.phone)
+        if not link or clock.day_of(link.until) != report.day:
             causes.add("outside_link")
         assert report.causes <= causes, f"The real cause is among {causes}: {report}"
 
@@ -211,23 +275,3 @@ class Oracle:
             and report.verdict != "stored_without_door"
             for report in self._model.at_door(area, door)
         )
-
-    def check_goal(self) -> None:
-        self._officer.wait_for("metrics")
-        counted = sum(
-            self._officer.call("GET", "metrics", f"/goals/conversations?unit={unit}")["value"]
-            for unit in self._officer.units
-        )
-        expected = self._model.conversations()
-        assert counted == expected, f"The goal counts {counted} conversations, not {expected}."
-
-    def check_other_outcomes(self) -> None:
-        """The doors without a conversation have the outcomes that were tapped last."""
-        doors: Counter[str] = Counter()
-        for unit, day in product(self._officer.units, self.days):
-            results = self._officer.call("GET", "campaign", f"/door-results?unit={unit}&on={day}")
-            for outcome in ("no_answer", "declined", "return_later"):
-                doors[outcome] += results[outcome]
-        expected = self._model.doors_by_outcome()
-        del expected["conversation"]
-        assert doors == expected, f"The server has the doors {doors}, not {expected}."

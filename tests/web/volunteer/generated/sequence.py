@@ -1,4 +1,4 @@
-"""One random sequence: a canvass with two phones and an officer, whose steps a seed chooses."""
+"""One random sequence: two evenings with two phones and an officer, whose steps a seed chooses."""
 
 import re
 from collections.abc import Callable, Sequence
@@ -10,12 +10,14 @@ from playwright.sync_api import BrowserContext
 from infra.localisation import clock
 from tests.conftest import System
 from tests.web.phone import ALL_SENT
+from tests.web.volunteer.generated.figures import check_figures
 from tests.web.volunteer.generated.model import Model, Report
 from tests.web.volunteer.generated.officer import Officer
 from tests.web.volunteer.generated.oracle import MAX_WAIT, Oracle
 from tests.web.volunteer.generated.phones import VOLUNTEER_PAGE, Line, Phone
 
-STEPS = 40
+STEPS_PER_EVENING = 25
+EVENING = timedelta(hours=17)
 OUTCOMES = {
     "Samtal": "conversation",
     "Ingen öppnade": "no_answer",
@@ -48,7 +50,7 @@ class Canvass:
         self._random = Random(seed)
         self._server = system.running["campaign"]
         self._server.advance_clock(start)
-        self._start = start
+        self._evening_start = start
         self._model = Model()
         self._now = start
         self._officer = Officer(system, self._random, self._model, lambda: self._now)
@@ -63,7 +65,7 @@ class Canvass:
         return self._now
 
     def run(self) -> None:
-        anna, bo = self._phones
+        anna = self._phones[0]
         share_of_bo = self._random.choice([0, 0, 0.4])
         # Sequences that leave out some actions and favour others reach more unusual states.
         weights = {
@@ -71,22 +73,46 @@ class Canvass:
             for action, weight in (PHONE_ACTIONS | OFFICER_ACTIONS).items()
         }
         weights |= {action: PHONE_ACTIONS[action] for action in IN_EVERY_SEQUENCE}
-        self._step(anna, Canvass.join)
-        for _ in range(STEPS):
-            phone = bo if self._random.random() < share_of_bo else anna
-            [action] = self._random.choices(list(weights), list(weights.values()))
-            self._step(phone, action if phone.loads else Canvass.join)
+        self._run_evening(weights, share_of_bo)
+        self._pass_night()
+        self._run_evening(weights, share_of_bo)
         for phone in self._phones:
             if phone.loads:
                 self._step(phone, Canvass.get_coverage_and_return)
-        self._oracle.check_goal()
-        self._oracle.check_other_outcomes()
+        if self._random.random() < 0.7:
+            self._step(anna, Officer.void_row)
+        check_figures(self._model, self._officer, self._oracle.days)
+
+    def _run_evening(self, weights: dict[Callable[..., None], float], share_of_bo: float) -> None:
+        anna, bo = self._phones
+        self._step(anna, Canvass.join)
+        present = {anna}
+        for _ in range(STEPS_PER_EVENING):
+            phone = bo if self._random.random() < share_of_bo else anna
+            [action] = self._random.choices(list(weights), list(weights.values()))
+            self._step(phone, action if phone in present else Canvass.join)
+            present.add(phone)
+
+    def _pass_night(self) -> None:
+        """Anna's last taps often stay on her phone until the next evening."""
+        anna = self._phones[0]
+        if self._random.random() < 0.5:
+            self._step(anna, Canvass.lose_coverage)
+            for _ in range(2):
+                self._step(anna, Canvass.save_conversation)
+        if self._random.random() < 0.5:
+            self._step(anna, Canvass.end_canvass)
+        self._step(anna, Canvass.wait_until_next_evening)
+        self._step(anna, Officer.begin_second_evening)
+        if anna.line != "good":
+            self._step(anna, Canvass.change_line)
 
     def _step(self, phone: Phone, action: Callable[..., None]) -> None:
         self._oracle.step += 1
-        actor = "Officer" if action in OFFICER_ACTIONS else phone.name
+        owner = action.__qualname__.partition(".")[0]
+        actor = "Officer" if owner == "Officer" or action in OFFICER_ACTIONS else phone.name
         self.steps.append(f"{self._oracle.step:3} {self._now:%d %T} {actor}: {action.__name__}")
-        if action in OFFICER_ACTIONS:
+        if owner == "Officer":
             action(self._officer)
         else:
             action(self, phone)
@@ -125,13 +151,26 @@ class Canvass:
     def take_a_break(self, _: Phone) -> None:
         """Everybody pockets their phone. One break may outlast the canvass by over a week."""
         lengths = [timedelta(minutes=20)] * 6
-        if self._now - self._start < timedelta(hours=2):
+        if self._now - self._evening_start < timedelta(hours=2):
             lengths += [timedelta(hours=2), timedelta(days=1), timedelta(days=8)]
         length = self._random.choice(lengths)
         self._describe(length)
+        self._pocket_phones(length)
+
+    def wait_until_next_evening(self, _: Phone) -> None:
+        tomorrow = clock.day_of(self._now) + timedelta(days=1)
+        self._evening_start = clock.local_midnight(tomorrow) + EVENING
+        self._pocket_phones(self._evening_start - self._now)
+
+    def _pocket_phones(self, duration: timedelta) -> None:
         for phone in self._phones:
             self.hide(phone)
-        self._pass_time(length)
+        self._pass_time(duration)
+
+    def end_canvass(self, _: Phone) -> None:
+        """The minute keeps earlier taps before the end, although the server's clock runs on."""
+        self._pass_time(timedelta(minutes=1))
+        self._officer.end_canvass()
 
     # The page's controls
 
@@ -141,8 +180,27 @@ class Canvass:
             self._return_to_page(phone)
             return
         names = phone.screen.controls
-        [index] = self._random.choices(range(len(names)), map(_weight_of, names))
-        name = names[index]
+        [index] = self._random.choices(range(len(names)), [_weight_of(name) for name in names])
+        self._use(phone, index)
+
+    def save_conversation(self, phone: Phone) -> None:
+        self._pass_time(timedelta(seconds=1))
+        self._use_if_shown(phone, "Samtal|Spara .*")
+
+    def talk_elsewhere(self, phone: Phone) -> None:
+        """Single random controls seldom get as far as a saved conversation in another arena."""
+        self._pass_time(timedelta(seconds=1))
+        for name in ("Samtal på annan plats", "Var", SAVE.pattern):
+            self._use_if_shown(phone, name)
+
+    def _use_if_shown(self, phone: Phone, pattern: str) -> None:
+        for index, name in enumerate(phone.screen.controls):
+            if re.fullmatch(pattern, name):
+                self._use(phone, index)
+                return
+
+    def _use(self, phone: Phone, index: int) -> None:
+        name = phone.screen.controls[index]
         agrees = self._random.random() < 0.8
         value = self._value_for(name)
         at_door = f" at {phone.screen.selected}" if name in OUTCOMES and phone.screen.doors else ""
@@ -192,16 +250,20 @@ class Canvass:
     def join(self, phone: Phone) -> None:
         """Scan the code and begin. The second phone may instead continue as the first volunteer."""
         first = self._phones[0]
+        if phone.loads:
+            self.join_again(phone)
+            return
         code = phone is not first and self._random.random() < 0.5 and first.ask_for_code()
         phone.open_tab(self._link_url())
         if code and phone.front:
+            self._oracle.note_pairing_code(code, first)
             self._describe("with Anna's code")
             phone.run(phone.front, "pair", code)
         elif "Börja" in phone.screen.controls:
             phone.use(phone.screen.controls.index("Börja"))
 
     def _link_url(self) -> str:
-        return f"/start#k={self._officer.link['token']}"
+        return f"/start#k={self._officer.link.token}"
 
     def scan_code_again(self, phone: Phone) -> None:
         self._open_tab(phone, self._link_url())
@@ -262,6 +324,9 @@ class Canvass:
         self._describe(line)
         phone.set_line(line)
 
+    def lose_coverage(self, phone: Phone) -> None:
+        phone.set_line("none")
+
     def lose_database(self, phone: Phone) -> None:
         is_announced = self._random.random() < 0.5
         phone.run_in_all_tabs("loseDatabase", is_announced)
@@ -299,6 +364,7 @@ def _weight_of(name: str) -> int:
 
 PHONE_ACTIONS: dict[Callable[..., None], float] = {
     Canvass.use_control: 100,
+    Canvass.talk_elsewhere: 8,
     Canvass.wait: 10,
     Canvass.change_line: 18,
     Canvass.hide: 4,
@@ -313,17 +379,19 @@ PHONE_ACTIONS: dict[Callable[..., None], float] = {
 }
 """Each action with its usual weight."""
 
-IN_EVERY_SEQUENCE = (Canvass.use_control, Canvass.change_line)
+IN_EVERY_SEQUENCE = (Canvass.use_control, Canvass.talk_elsewhere, Canvass.change_line)
 
 OFFICER_ACTIONS: dict[Callable[..., None], float] = {
     Officer.take_back_area: 2,
     Officer.report_door: 2,
+    Officer.void_row: 3,
     Officer.void_report: 1,
+    Canvass.end_canvass: 1,
+    Officer.withdraw_phone: 1,
     Officer.show_new_code: 1,
     Officer.end_campaign: 1,
     **dict.fromkeys(
         [
-            Officer.void_reports_of_phone,
             Officer.correct_report,
             Officer.take_back_areas_of_phone,
             Officer.assign_area,
@@ -334,11 +402,10 @@ OFFICER_ACTIONS: dict[Callable[..., None], float] = {
             Officer.delete_area,
             Officer.change_topics,
             Officer.take_area_out_of_campaign,
+            Officer.choose_area_for_campaign,
             Officer.rename_and_move_unit,
         ],
         0.5,
     ),
-    **dict.fromkeys(
-        [Officer.end_canvass, Officer.withdraw_phone, Officer.close_unit, Officer.merge_unit], 0.25
-    ),
+    **dict.fromkeys([Officer.close_unit, Officer.merge_unit], 0.25),
 }

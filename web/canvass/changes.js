@@ -223,7 +223,7 @@ function settle(log, { results, voided = [], ended_assignments: ended = [] }) {
     const hasLostArea = cause === "taken_back" || cause === "unit_closed";
     if (hasLostArea) endArea(log, { assignmentId: entry.body.assignment_id });
   }
-  const voidedCount = subtractVoided(log, voided, hasCounted);
+  const voidedCount = subtractVoided(log, voided, hasCounted ? null : results);
   if (voidedCount) {
     addRemark(log, "not_counted", "voided", voidedCount);
     // A tap that arrived earlier may be among the voided ones, and there is then nothing to undo.
@@ -242,19 +242,27 @@ function settle(log, { results, voided = [], ended_assignments: ended = [] }) {
  * Takes the conversations that an officer has voided since the last response out of the count, and returns their number.
  * @param {Log} log
  * @param {NonNullable<Changes["settle"]["voided"]>} sums They only grow, so a lower one is from an overtaken response.
- * @param {boolean} hasCounted False for a new log, which has never counted what was voided before it began.
+ * @param {Result[] | null} firstResults Set for a log's first response. That log has not counted what was voided before
+ *   it began, so only its reports that the server had already can be among the voided ones.
  */
-function subtractVoided(log, sums, hasCounted) {
+function subtractVoided(log, sums, firstResults) {
   let total = 0;
   for (const { day, conversations } of sums) {
     const added = conversations - (log.voided?.[day] ?? 0);
     if (added <= 0) continue;
     log.voided = { ...log.voided, [day]: conversations };
-    if (!hasCounted) continue;
-    total += added;
-    if (day === log.day) log.count = Math.max(0, log.count - added);
+    const own = firstResults ? Math.min(added, sumRepeated(firstResults, day)) : added;
+    total += own;
+    if (day === log.day) log.count = Math.max(0, log.count - own);
   }
   return total;
+}
+
+/** @type {(results: Result[], day: string) => number} */
+function sumRepeated(results, day) {
+  const repeated = results.filter((result) => result.status === "exists" && result.day === day);
+  const sum = repeated.reduce((total, { conversations = 0 }) => total + conversations, 0);
+  return Math.max(0, sum);
 }
 
 /**

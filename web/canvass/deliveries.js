@@ -16,6 +16,15 @@ const BATCH_SIZE = 50;
 const MAX_KEEPALIVE_BYTES = 60_000;
 
 let keepaliveBytes = 0;
+let afterResponse = () => {};
+
+/**
+ * A response can end the area, and the page must show that at once, even if the next request hangs.
+ * @param {() => void} listener
+ */
+export function onResponse(listener) {
+  afterResponse = listener;
+}
 
 /** The items that may leave the phone. The last tap's may not until they are marked, since they can still change. */
 function sendableItems() {
@@ -70,4 +79,5 @@ async function settle(items, { results, voided, ended_assignments }) {
   // Something else may have responded, such as a Wi-Fi's sign-in page.
   if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new ServiceUnavailableError();
   await updateLog({ type: "settle", results, voided, ended_assignments });
+  afterResponse();
 }

@@ -103,6 +103,13 @@ test("voided conversations leave their own day's count once, in any order of res
   assert.deepEqual(remarksIn(log), ["not_counted voided 10"]);
 });
 
+test("new log subtracts a report that was voided while its response was lost", () => {
+  const results = [{ id: "A", status: "exists", conversations: 1, day: DAY }];
+  const log = apply(START, tap("A"), { type: "settle", results, voided: [{ day: DAY, conversations: 1 }] });
+  assert.equal(countOn(log, DAY), 0);
+  assert.deepEqual(remarksIn(log), ["not_counted voided 1"]);
+});
+
 test("new log does not subtract what was voided before it began", () => {
   const news = withNews({ voided: [{ day: DAY, conversations: 4 }] });
   const log = apply(START, tap("A"), news, news);

@@ -11,7 +11,7 @@
  */
 
 import { ApiError, isTokenDue, isTokenRefusal, renewToken, ServiceUnavailableError } from "../../api/requests.js";
-import { sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
+import { onResponse, sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
 import { deleteStoredData, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
 import { readState, saveState } from "../../canvass/storage.js";
 
@@ -50,6 +50,7 @@ const waitsForTopics = (tap) => Date.now() < (tap.topicsUntil ?? 0);
  */
 export function startSending(rerenderPage) {
   rerender = rerenderPage;
+  onResponse(rerender);
   addEventListener("online", sendDue);
   addEventListener("pagehide", sendOnLeaving);
   addEventListener("click", ({ target }) => {

@@ -125,14 +125,20 @@ def test_upload(trial, page, uploader):
 
 @pytest.mark.action(f"{IMPORT}columns:layoutFormOptions:change")
 def test_reading_again(trial, page, uploader):
-    encoding = page.get_by_role("combobox", name="Teckenkodning")
+    header_row = page.get_by_role("spinbutton", name="Rubrikrad")
 
     def fill():
-        click(page, "Byt rubrikrad eller teckenkodning")
-        encoding.select_option("cp850")
+        click(page, "Byt rubrikrad")
+        header_row.fill("1")
 
     url = f"/members/import?id={uploader.upload(FILE, '1280')}"
-    trial(url, fill, "Öppna filen igen", lambda: encoding.select_option("cp1252"))
+    trial(url, fill, "Öppna filen igen", lambda: header_row.fill(""))
+
+
+@pytest.mark.action(f"{IMPORT}columns:renderEncodings.choose:button")
+def test_choosing_an_encoding(trial, page, uploader):
+    import_id = uploader.upload("Medlemsnr;Namn\n17;Märta Sjögård".encode("cp1252"), "1280")
+    trial(f"/members/import?id={import_id}", None, page.get_by_role("radio", name="DOS").click)
 
 
 @pytest.mark.action(f"{IMPORT}columns:createColumnsStep:change")

@@ -129,21 +129,30 @@ def test_other_systems_export_gives_its_result(
     export.check(embedded.running["membership"])
 
 
-def test_second_correction_of_the_reading_keeps_the_first(
+def test_one_choice_changes_the_encoding_and_outlasts_other_corrections(
     page: Page, embedded: System, tmp_path: Path
 ) -> None:
     sign_in(page, embedded, "registrar", BRANCH)
     file = tmp_path / "members.csv"
-    file.write_text("Namn;Telefon\nNamn;Medlemsnr\nDag Ek;17", "utf-8")
+    file.write_text("Namn;Telefon\nNamn;Medlemsnr\nMärta Sjögård;17", "cp1252")
     page.goto("/members/import")
     upload(page, file)
-    click(page, "Byt rubrikrad eller teckenkodning")
-    encoding = page.get_by_role("combobox", name="Teckenkodning")
-    header_row = page.get_by_role("spinbutton", name="Rubrikrad")
-    encoding.select_option("cp850")
-    header_row.fill("2")
+    windows = page.get_by_role("radio", name="Märta, Sjögård Windows")
+    mac = page.get_by_role("radio", name="M‰rta, SjˆgÂrd Äldre Mac")
+    expect(windows).to_be_checked()
+    check_accessibility(page)
+
+    mac.click()
+    expect(page.get_by_text("M‰rta SjˆgÂrd")).to_be_visible()
+    page.reload()
+    click(page, "Byt rubrikrad")
+    page.get_by_role("spinbutton", name="Rubrikrad").fill("2")
     click(page, "Öppna filen igen")
     expect(page.get_by_text("Rubrikerna står på rad 2")).to_be_visible()
-    click(page, "Byt rubrikrad eller teckenkodning")
-    expect(encoding).to_have_value("cp850")
-    expect(header_row).to_have_value("2")
+    expect(mac).to_be_checked()
+
+    click(page, "Granska resultatet")
+    expect(page.get_by_role("button", name="Läs in")).to_be_visible()
+    windows.click()
+    expect(page.get_by_text("Rubrikerna står på rad 2")).to_be_visible()
+    expect(page.get_by_text("Märta Sjögård")).to_be_visible()

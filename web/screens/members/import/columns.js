@@ -4,12 +4,15 @@
 /** @import { Import, ShowImport } from "./imports.js" */
 import { get, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
+import { newId } from "../../../api/requests.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
+import { renderEncodingChoice } from "../../../features/files/encodings.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { Form, openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button, card } from "../../../ui/layout.js";
+import { runMutation } from "../../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
 import { fieldName, importPathOption, renderCancelButton } from "./imports.js";
@@ -17,43 +20,47 @@ import { renderTranslated } from "./sentences.js";
 
 /** @typedef {Membership["ImportTableResponse"]} FileTable */
 
-const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp850"]);
-
 /**
- * What the uploader last chose on this page. The server detects whatever a request leaves out, so the next form starts with it.
- * @type {{header_row: number | null, encoding: string | null}}
+ * The header row that the uploader last chose on this page. The server detects whatever a request leaves out, so the next form starts with it.
+ * @type {number | null}
  */
-let lastLayout = { header_row: null, encoding: null };
+let lastHeaderRow = null;
 
 /** @param {Import} upload */
 export const fetchTable = (upload) => get("/membership/imports/{import_id}/table", importPathOption(upload));
 
 /**
- * Returns the options of a form that says where the table is. A workbook has sheets, and a text file an encoding.
+ * Renders the choice of encoding, if the file is not Unicode. Another choice has the file read again.
  * @param {Import} upload
  * @param {FileTable} table
  * @param {ShowImport} showImport
  */
-export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
+export function renderEncodings(upload, { readings, header_row }, showImport) {
+  /** @param {FileTable["readings"][number]["encoding"]} encoding */
+  const choose = (encoding) =>
+    runMutation(async () => {
+      const body = { id: newId(), header_row, encoding };
+      showImport(await post("/membership/imports/{import_id}/read", { ...importPathOption(upload), body }));
+    });
+  return renderEncodingChoice(readings, choose);
+}
+
+/**
+ * Returns the options of a form that says where the table is.
+ * @param {Import} upload
+ * @param {FileTable} table
+ * @param {ShowImport} showImport
+ */
+export function layoutFormOptions(upload, { sheets, sheet, readings }, showImport) {
   const names = sheets.map((name) => ({ value: name, label: name }));
-  const encodings = ENCODINGS.map((value) => ({ value, label: t(`import.encoding.${value}`) }));
-  const detect = { value: "", label: t("import.detect") };
-  const header = { type: "number", isOptional: true, hint: t("import.header_hint") };
-  const { header_row, encoding } = lastLayout;
+  const header = { type: "number", isOptional: true, hint: t("import.header_hint"), value: lastHeaderRow };
   return {
     submitLabel: t("import.read_again"),
     limits: limits.LayoutRequest,
     /** @param {Fields} fields */
     fields: (fields) => html`
-      ${
-        sheets.length
-          ? fields.select("sheet", t("import.sheet"), [{ value: "", label: "–" }, ...names], { value: sheet })
-          : fields.select("encoding", t("import.encoding"), [detect, ...encodings], {
-              value: encoding,
-              isOptional: true,
-            })
-      }
-      ${fields.input("header_row", t("import.header_row"), { ...header, value: header_row })}`,
+      ${sheets.length ? fields.select("sheet", t("import.sheet"), [{ value: "", label: "–" }, ...names], { value: sheet }) : nothing}
+      ${fields.input("header_row", t("import.header_row"), header)}`,
     /** @param {Values} values */
     change: async (values) => {
       const body = {
@@ -61,9 +68,9 @@ export function layoutFormOptions(upload, { sheets, sheet }, showImport) {
         // A sheet's name can end with a space, so compare with the untrimmed value.
         sheet: sheets.find((name) => name === values.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
-        encoding: ENCODINGS.find((name) => name === values.text("encoding")) ?? null,
+        encoding: readings.find((reading) => reading.is_used)?.encoding ?? null,
       };
-      lastLayout = body;
+      lastHeaderRow = body.header_row;
       showImport(await post("/membership/imports/{import_id}/read", { ...importPathOption(upload), body }));
     },
   };
@@ -121,7 +128,7 @@ export function createColumnsStep(upload, showImport) {
       return card(
         { title: t("import.columns"), actions: button(label, change) },
         html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>
-          ${others.length ? notes : nothing}${form.render()}`,
+          ${others.length ? notes : nothing}${renderEncodings(upload, table, showImport)}${form.render()}`,
       );
     });
 }

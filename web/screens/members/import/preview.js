@@ -22,8 +22,10 @@ import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button, card } from "../../../ui/layout.js";
 import { runMutation } from "../../../ui/mutation.js";
+import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
+import { fetchTable, renderEncodings } from "./columns.js";
 import { readCoverageFields, renderCoverageAlerts, renderCoverageFields } from "./coverage.js";
 import { createFindingCards } from "./findings.js";
 import { IMPORT_PURPOSE, importPathOption, renderCancelButton, renderProblemAlert } from "./imports.js";
@@ -155,11 +157,14 @@ export function previewHeading(upload) {
 export function createPreviewStep(upload, showImport, backToColumns) {
   const renderFindings = createFindingCards(upload, { showImport, backToColumns });
   const renderRows = createRowsCard(upload);
+  const table = upload.is_mine ? createStaticResource(() => fetchTable(upload)) : null;
+  const renderLetters = () =>
+    table ? renderResource(table, (loaded) => renderEncodings(upload, loaded, showImport)) : nothing;
   const backButtonOrNotice = upload.is_mine
     ? button(t("import.change_columns"), backToColumns)
     : html`<p>${t("import.not_mine")}</p>`;
   return () => html`${renderOpenQuestionsAlert(upload)}${renderEndsManyAlert(upload)}${renderCoverageAlerts(upload)}
-    ${renderFindings()}${renderRejectedNotice(upload)}
+    ${renderLetters()}${renderFindings()}${renderRejectedNotice(upload)}
     <div class="buttons">${backButtonOrNotice}${renderCancelButton(upload)}</div>${renderRows()}`;
 }
 

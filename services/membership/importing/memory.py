@@ -13,7 +13,7 @@ from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = (
     "more_roles", "doubtful_roles", "departures", "paid_mark",
-    "union", "exemption", "corrected_fee",
+    "union", "exemption", "corrected_fee", "name_comma",
     "remark", "namesakes", "subscribers", "unpaid_period", "date_order", "short_date_order",
     "protection_wording", "protection_column", "protection_heading", "protection_namesake",
     "protection_other_sense",

@@ -371,3 +371,57 @@ def test_protected_mark_is_found_when_a_delimiter_has_shifted_it(upload, ending:
     ]
     with upload(header, *(line + ending for line in lines)).preview().open() as (session, _):
         assert session.scalars(select(ImportRow.number).filter_by(status="rejected")).all() == [4]
+
+
+def paid_by_name(database: Database, vault: Vault) -> dict[str, bool]:
+    with database.read_only() as session:
+        members = session.scalars(select(Member))
+        return {
+            vault.decrypt(member.personal)["name"]: bool(member.paid_until) for member in members
+        }
+
+
+def test_comma_among_names_without_one_is_a_remark_or_a_question(
+    database: Database, vault: Vault, upload
+) -> None:
+    names = ["Anna Berg, kassör", "Ek, Bo", "Cia Al, Dalby", "Dag Ek", "Eva Ek", "Gun Ek", "Jan Ek"]
+    lines = [f"{number};{name};Lund;;" for number, name in enumerate(names, start=1)]
+
+    asked = upload(HEADER, *lines).preview()
+    assert asked.findings["name_remark:name"].rows == 1
+    assert asked.findings["name_comma"].is_open
+
+    asked.preview(answers={"name_comma": "remark"}).apply()
+    assert paid_by_name(database, vault).keys() == {"Anna Berg", "Bo Ek", "Cia Al", *names[3:]}
+
+
+def test_column_with_surnames_first_raises_no_question(
+    database: Database, vault: Vault, upload
+) -> None:
+    done = upload(HEADER, "1;von Ek, Ada;Lund;;", "2;Berg, Bo;Lund;;").preview().apply()
+
+    assert "name_comma" not in done.findings
+    assert paid_by_name(database, vault).keys() == {"Ada von Ek", "Bo Berg"}
+
+
+@pytest.mark.parametrize(
+    ("amounts", "is_paid"),
+    [
+        (["200", "-200"], False),
+        (["−200,00", "200 kr"], False),
+        (["200", "-200", "200"], True),
+        (["200", "-50"], True),
+    ],
+)
+def test_payment_that_the_same_file_reverses_does_not_count(
+    database: Database, vault: Vault, upload, amounts: list[str], is_paid: bool
+) -> None:
+    lines = [f"1;Bo Ek;Lund;{amount}" for amount in amounts]
+    header = f"Medlemsnr;Namn;Kommun;Inbetalt {clock.today().year}"
+
+    done = upload(header, "2;Ada Ek;Lund;200", *lines).preview().apply()
+
+    paid = paid_by_name(database, vault)
+    assert paid["Ada Ek"]
+    assert paid.get("Bo Ek", False) == is_paid
+    assert ("reversed" in done.findings) == ("-50" not in amounts)

@@ -23,11 +23,18 @@ class CellReader:
 
     `left_out` maps the columns that are not imported, but must be checked, to the field that each
     seems to hold, or to None for free text. `answers` are the uploader's answers to questions.
+    `Cells` explains `is_comma_rare`.
     """
 
     def __init__(
-        self, columns: Columns, left_out: Mapping[str, str | None], answers: Mapping[str, str]
+        self,
+        columns: Columns,
+        left_out: Mapping[str, str | None],
+        answers: Mapping[str, str],
+        *,
+        is_comma_rare: bool = False,
     ) -> None:
+        self._is_comma_rare = is_comma_rare
         self._cell_columns = _in_reading_order(columns)
         self._left_out = left_out
         self._answers = answers
@@ -36,7 +43,7 @@ class CellReader:
         self._balance_headers = [header for header in columns if _is_about_balance(header)]
 
     def read(self, row: Row, days: Days) -> Cells:
-        cells = Cells(days, self._answers)
+        cells = Cells(days, self._answers, is_comma_rare=self._is_comma_rare)
         for header, field in self._cell_columns.items():
             text = row.cells[header]
             # An exemption is no date or status, and is read by the loop over `_exemption_headers`.

@@ -44,9 +44,15 @@ OFTEN_EMPTY = (
 
 
 class Cells:
-    """Parses one imported row's cells into member fields (`values`) and warnings (`findings`)."""
+    """Parses one imported row's cells into member fields (`values`) and warnings (`findings`).
 
-    def __init__(self, days: Days, answers: Mapping[str, str]) -> None:
+    `is_comma_rare` says that few of the file's names have a comma.
+    """
+
+    def __init__(
+        self, days: Days, answers: Mapping[str, str], *, is_comma_rare: bool = False
+    ) -> None:
+        self._is_comma_rare = is_comma_rare
         self.values: dict[str, Any] = {}
         self.findings: list[Finding] = []
         self._ask = partial(ask_and_record, answers, self.findings)
@@ -79,11 +85,29 @@ class Cells:
             text = WORDS["dead"].sub("", text).strip()
         if "(" in text:
             self.statuses.read_free_text(text.partition("(")[2], header)
+        if self._has_remark(text):
+            text, _, remark = text.partition(", ")
+            self.statuses.read_free_text(remark, header)
         if text.isupper() and re.search(r"\w\w", text):
             question = Finding("capitals", "name", text, choices=["mend", "keep"])
             if self._ask(question) == "mend":
                 return text.title()
         return text
+
+    def _has_remark(self, text: str) -> bool:
+        """Tell "Ada Ek, treasurer" from "von Ek, Ada", "Ada Ek, Jr." and "Ada Ek, c/o Berg"."""
+        before, _, after = text.partition(", ")
+        is_plain = "(" not in before and not WORDS["care_of"].search(text)
+        if not (is_plain and " " in before and after) or re.fullmatch(r"\w+\.", after):
+            return False
+        if after.islower() and not before.islower():
+            self.findings.append(Finding("name_remark", "name", text))
+            return True
+        if not self._is_comma_rare:
+            return False
+        choices = ["surname_first", "remark"]
+        question = Finding("name_comma", "name", text, choices=choices, is_open=True)
+        return self._ask(question) == "remark"
 
     def _parse_or_warn(self, field: str, text: str, header: str) -> None:
         if field in OFTEN_EMPTY and WORDS["nothing"].fullmatch(text):

@@ -32,6 +32,7 @@ from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.repeated_people import People
+from services.membership.importing.files.reversals import find_reversals
 from services.membership.importing.files.role_cells import Role, RoleCells
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.findings import Finding, Rejected
@@ -66,16 +67,19 @@ class MemberRows:
         self._columns = columns
         self._places = places
         self._answers = answers
-        self._cell_reader = CellReader(columns, left_out, answers)
         self._headers_by_field = {
             field: headers_of(columns, field)
-            for field in (*PLACE_FIELDS, "personal_number", "joined_on", "left_on")
+            for field in (*PLACE_FIELDS, "name", "personal_number", "joined_on", "left_on")
         }
         self._people = People()
         self._roles = RoleCells(places, answers)
         # By personal number. It is filled only if the file has leaving dates.
         self._last_rows: dict[str, LastRow] = {}
+        self._names_by_comma = Counter[bool]()
         self._days, rows_with_roles = self._first_pass()
+        is_comma_rare = self._names_by_comma[True] < self._names_by_comma[False]
+        self._cell_reader = CellReader(columns, left_out, answers, is_comma_rare=is_comma_rare)
+        self._reversals = find_reversals(table, columns)
         self._note_holders(rows_with_roles)
 
     def _first_pass(self) -> tuple[Days, list[Row]]:
@@ -91,6 +95,8 @@ class MemberRows:
             if personal_number and self._headers_by_field["left_on"]:
                 self._last_rows[personal_number] = LastRow(row.number, self._text(row, "joined_on"))
             rows_by_unit_cells[self._unit_cells(row)] += 1
+            if name := self._text(row, "name"):
+                self._names_by_comma["," in name] += 1
             date_texts.update(row.cells[header] for header in date_headers)
             if self._text(row, "roles"):
                 rows_with_roles.append(row)
@@ -131,6 +137,9 @@ class MemberRows:
         """Return the row's parsed cells, with its unit and roles. Raises Rejected."""
         if row.problem:
             raise Rejected(CAUSES_BY_PROBLEM.get(row.problem, "broken"), "body", row.problem)
+        if other_row := self._reversals.get(row.number):
+            text = f"This row and row {other_row} are a payment and its reversal. Remove both."
+            raise Rejected("reversed", "paid_until", text, example=str(other_row))
         cells = self._cell_reader.read(row, self._days)
         values = cells.values
         if "is_outsider" in values:  # The cells say that the person is not a member.

@@ -365,5 +365,7 @@ const RULES = {
     log.askedAt = at;
     // If another tab got the area first, it may have reported doors since.
     log.area ??= area;
+    // Above a new area, "Do not knock on more doors in the area" would seem to be about that one.
+    if (area) log.remarks = log.remarks.filter(({ effect }) => effect !== "area_lost");
   },
 };

@@ -84,6 +84,17 @@ for (const [reason, remarks] of [
     assert.deepEqual(remarksIn(log), remarks);
   });
 
+test("only a new area removes the remark about a lost one, and other remarks stay", () => {
+  const news = withNews({
+    ended_assignments: [{ id: "a", release_reason: null }],
+    voided: [{ day: DAY, conversations: 1 }],
+  });
+  const lost = apply({ ...START, day: DAY }, tap("A"), news);
+  const remarksAfter = (area) => remarksIn(apply(lost, { type: "receiveArea", area, at: 0 }));
+  assert.deepEqual(remarksAfter(null), ["not_counted voided 1", "area_lost taken_back 1"]);
+  assert.deepEqual(remarksAfter({ ...START.area, assignment_id: "b" }), ["not_counted voided 1"]);
+});
+
 test("end of an earlier assignment leaves the area alone", () => {
   const log = apply(START, tap("A"), withNews({ ended_assignments: [{ id: "b", release_reason: null }] }));
   assert.equal(log.area.assignment_id, "a");

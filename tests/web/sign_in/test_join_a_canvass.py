@@ -80,6 +80,23 @@ def test_canvass_and_person_are_signed_in_side_by_side(
     expect(page.locator("h1")).to_have_text("0 samtal i dag")
 
 
+def test_returning_phone_is_told_of_a_switch_only_to_another_unit(
+    page: Page, new_link: NewLink
+) -> None:
+    start = page.get_by_role("button", name="Börja")
+    page.goto(f"/start#k={new_link()['token']}")
+    start.click()
+    page.wait_for_url("**/ute")
+
+    page.goto(f"/start#k={new_link()['token']}")
+    expect(start).to_be_visible()
+    expect(page.get_by_text("Du är inloggad i")).to_have_count(0)
+
+    page.goto("about:blank")
+    page.goto(f"/start#k={new_link(unit='1281')['token']}")
+    expect(page.get_by_text("Du är inloggad i Malmö")).to_contain_text("byter du till Lund")
+
+
 def test_used_link_leads_on_and_code_opens_another_browser(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
 ) -> None:

@@ -40,10 +40,11 @@ function renderLinkView(link, canvass) {
       if (error instanceof ApiError) return showLink();
       throw error;
     });
+  const switchesUnit = canvass && canvass.unit !== link.unit;
   return html`${renderNotice()}<section class="card">
     <p class="soft">${t("link.welcome")}</p>
     <h1>${t("link.gives", { unit: unitNameAsPlace(link), end: formatEnd(link.until) })}</h1>
-    ${canvass ? html`<p>${t("link.replaces", { unit: unitNameAsPlace(canvass), next: unitNameAsPlace(link) })}</p>` : nothing}
+    ${switchesUnit ? html`<p>${t("link.replaces", { unit: unitNameAsPlace(canvass), next: unitNameAsPlace(link) })}</p>` : nothing}
     <button class="primary" @click=${() => runAction(begin, () => t("problem.offline"))}>${t("link.begin")}</button>
   </section>`;
 }

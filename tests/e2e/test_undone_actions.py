@@ -121,8 +121,10 @@ def readings(party: Party) -> Iterator[str]:
     yield "membership GET /leader-offers"
     for listing in ("roles", "mentorships", "duplicates", "fees/counts", "call-list/counts"):
         yield f"membership GET /{listing}?unit=SE"
-    for listing in ("obligations", "completions"):
-        yield f"training GET /{listing}?unit=SE"
+    yield "training GET /completions?unit=SE"
+    # The cancelled ones are a log for other systems. The exports have those that were owed.
+    for status in ("open", "overdue", "met", "met_late"):
+        yield f"training GET /obligations?unit=SE&status={status}"
 
 
 def facts(place: str, value: Any, known_ids: str) -> Iterator[str]:

@@ -79,7 +79,7 @@ NEVER_OWED_CONDITION = and_(
 )
 """SQL condition: the elected office that opened the obligation was not the member's after all.
 
-The row remains only so that its `version` goes on rising if the member is elected later.
+Lists keep the row for other systems' copies, but it says nothing about the member.
 """
 
 
@@ -129,7 +129,6 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
         ~ERASED_CONDITION,
-        ~NEVER_OWED_CONDITION,
         *equality_filters(Obligation, query, "kind"),
     )
     if query.status is not None:

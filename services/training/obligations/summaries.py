@@ -19,11 +19,7 @@ from infra.programme.tree import Tree
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.obligations.events import STATUSES
 from services.training.obligations.models import Obligation
-from services.training.obligations.queries import (
-    ERASED_CONDITION,
-    NEVER_OWED_CONDITION,
-    conditions_by_stage,
-)
+from services.training.obligations.queries import ERASED_CONDITION, conditions_by_stage
 from services.training.obligations.schemas import (
     SummaryQuery,
     SummaryResponse,
@@ -76,7 +72,6 @@ def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Seque
         )
         .where(
             subtree_condition(Obligation.unit, tree, query.unit),
-            ~NEVER_OWED_CONDITION,
             *equality_filters(Obligation, query, "kind"),
         )
         .where(Obligation.kind.in_(OBLIGATION_KINDS), ~owed_to_erased_condition)

@@ -24,6 +24,7 @@ CHANGED: dict[int, dict[str, str]] = {
         "membership GET */export *latest_departure*": "somebody who has never left has none",
         "membership GET /me/access-log *": "it lists only the latest reading for mail",
         "campaign GET /door-results reporters.reported_on": "a void goes by the day held",
+        "membership GET */export metrics.leader_offers*": "a row without any day is left out",
     },
 }
 """Fields that are gone or have another value, each with the reason. They are not compared."""

@@ -25,6 +25,8 @@ OLD_ENCODINGS: tuple[OldEncoding, ...] = get_args(OldEncoding)
 CANDIDATES = ("ascii", "utf-8", "utf-8-sig", "utf-16", *OLD_ENCODINGS)
 
 MAX_WORDS = 5
+SAMPLE_ROWS = 1000
+"""After this many rows, only a word with a new letter is worth the time that it takes to find."""
 ACCENTED_WORD = re.compile(r"[a-zA-Z0-9]{0,15}[^\0-\x7f](?:[a-zA-Z0-9]|[^\0-\x7f]){0,15}")
 
 
@@ -81,9 +83,9 @@ def _telling_words(sheet: Sheet) -> list[str]:
     letters = set(map(chr, range(128)))
     telling: list[str] = []
     others: list[str] = []
-    for cells in sheet.read_rows():
+    for number, cells in enumerate(sheet.read_rows()):
         line = " ".join(cells)
-        if len(others) >= MAX_WORDS and letters.issuperset(line):
+        if number > SAMPLE_ROWS and letters.issuperset(line):
             continue
         for word in ACCENTED_WORD.findall(line):
             if not letters.issuperset(word):

@@ -33,7 +33,7 @@ from services.campaign.areas.models import (
     Area,
     AreaAssignment,
 )
-from services.campaign.areas.progress import AreaRound, advance_round
+from services.campaign.areas.progress import AreaRound, advance_round, has_waiting_doors
 from services.campaign.areas.queries import assigned_conflict
 from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.campaigns.campaigns import Campaign
@@ -175,16 +175,23 @@ def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> Non
         raise invalid("assigned_at", message)
 
 
-def release_area(session: Session, area: Area, request: ReleaseRequest) -> Updated[AreaAssignment]:
+def release_area(
+    session: Session, area: Area, request: ReleaseRequest, *, is_from_phone: bool = False
+) -> Updated[AreaAssignment]:
     """End an area's assignment early. The caller must hold the area's row lock.
 
     If the request has no `assignment_id`, the area's latest assignment is released. `has_changed`
     is false if it had already been released.
+
+    A phone does not know what others have reported or voided, so its `done` is stored as
+    `unfinished` if a door is waiting.
     """
+    may_be_unfinished = is_from_phone and request.reason == "done"
     now = clock.now()
     assignment = _find_assignment(session, area.id, request.assignment_id)
     if assignment.is_active(now):
-        assignment.release_reason = request.reason
+        is_unfinished = may_be_unfinished and has_waiting_doors(session, area, assignment)
+        assignment.release_reason = "unfinished" if is_unfinished else request.reason
         release_assignments(session, [assignment], now)
         return Updated(assignment, has_changed=True)
     if assignment.end_reason != "released":
@@ -192,7 +199,8 @@ def release_area(session: Session, area: Area, request: ReleaseRequest) -> Updat
             "area_not_assigned",
             "The assignment has expired, and the area is free. There is nothing to release.",
         )
-    if assignment.release_reason != request.reason:
+    was_unfinished = may_be_unfinished and assignment.release_reason == "unfinished"
+    if assignment.release_reason != request.reason and not was_unfinished:
         raise Conflict(
             "already_recorded",
             "The area was released before, for another reason. The first reason stays.",

@@ -36,7 +36,7 @@ from services.campaign.areas.election_districts import (
 )
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress_reports import rounds_of_area, unit_progress
-from services.campaign.conversations.permissions import check_own
+from services.campaign.conversations.permissions import check_own, phone_session
 from services.campaign.door_knocking.area_limits import check_done_has_doors
 
 EXPIRY_BATCH_SIZE = 500
@@ -208,8 +208,12 @@ class AreaEntrypoints(Service):
     def release_area(
         self, session: Session, area: Area, body: schemas.ReleaseRequest
     ) -> AreaAssignment:
-        """Release an area before its assignment ends."""
-        released = assignments.release_area(session, area, body)
+        """Release an area before its assignment ends.
+
+        A phone's `done` becomes `unfinished` if a listed door, or one to come back to, is left.
+        """
+        is_from_phone = phone_session(self.caller) is not None
+        released = assignments.release_area(session, area, body, is_from_phone=is_from_phone)
         assignment = released.value
         # These checks need the assignment that `release_area` found. If one raises, the transaction
         # rolls back, which undoes the release. A volunteer may release only their own area.

@@ -22,6 +22,7 @@ from sqlalchemy import ColumnElement, ForeignKey, Integer, case, column, exists,
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
+from services.campaign.areas.doors import list_next_doors
 from services.campaign.areas.models import RETURN_LATER, Area, AreaAssignment, Door
 
 ASSIGNMENT_IN_ROUND_CONDITION = (AreaAssignment.area_id == Area.id) & (
@@ -117,12 +118,33 @@ def _doors_to_return_to() -> ColumnElement[int]:
         Door.ordinal.is_not(None),
         Door.outcome == RETURN_LATER,
     )
+    return listed.correlate(Area).scalar_subquery() + _tallied_to_return_to()
+
+
+def _tallied_to_return_to(*conditions: ColumnElement[bool]) -> ColumnElement[int]:
     tallied = select(func.coalesce(func.sum(TALLIES.c.return_later), 0).cast(Integer)).where(
         ASSIGNMENT_IN_ROUND_CONDITION,
         TALLIES.c.assignment_id == AreaAssignment.id,
         TALLIES.c.voided_at.is_(None),
+        *conditions,
     )
-    return listed.correlate(Area).scalar_subquery() + tallied.correlate(Area).scalar_subquery()
+    return tallied.correlate(Area).scalar_subquery()
+
+
+def has_waiting_doors(session: Session, area: Area, assignment: AreaAssignment) -> bool:
+    """Return whether a door is known to need a visit when the area's current assignment ends.
+
+    A tally that is merely short of `door_count` does not show that, since the count may be a guess.
+    """
+    if assignment.mode == "visits":
+        return bool(list_next_doors(session, area, 1))
+    if area.door_count is None:
+        # Nothing shows whether anybody has come back, so only this volunteer's doors count.
+        waiting_condition = _tallied_to_return_to(AreaAssignment.id == assignment.id) > 0
+    else:
+        waiting_condition = (_doors_to_return_to() > 0) & (doors_left_in_round() > 0)
+    query = select(Area.id).outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
+    return session.scalar(query.where(Area.id == area.id, waiting_condition)) is not None
 
 
 class RoundProgress(NamedTuple):

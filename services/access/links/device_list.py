@@ -6,10 +6,10 @@ opened. Devices that were paired with a code share one `subject`, and count as o
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, case, func, select, update
+from sqlalchemy import ColumnElement, Select, and_, case, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page_of_rows
@@ -28,6 +28,8 @@ from services.access.links.phones import (
 
 @dataclass(frozen=True, kw_only=True)
 class DevicesQuery(UnitPageQuery):
+    """Each phone is listed once, unless `link_id` asks for all the sessions of one link."""
+
     link_id: UUID | None = None
 
 
@@ -71,12 +73,7 @@ def list_phones(session: Session, links: list[CanvassLink]) -> list[str]:
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
     """Return a page of the devices in a unit and its descendants, latest sign-in first."""
     now = clock.now()
-    columns = (
-        DeviceSession.id,
-        DeviceSession.subject,
-        DeviceSession.opened_at,
-        DeviceSession.used_at,
-    )
+    columns = (DeviceSession.id, DeviceSession.subject, DeviceSession.opened_at)
     link_columns = (
         CanvassLink.id.label("link_id"),
         CanvassLink.unit,
@@ -95,10 +92,33 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
         .where(subtree_condition(CanvassLink.unit, tree, query.unit))
         .where(recent_condition)
     )
-    if query.link_id is not None:
-        statement = statement.where(CanvassLink.id == query.link_id)
+    if query.link_id is None:
+        statement = _once_per_phone(statement, revoked_at)
+    else:
+        statement = statement.add_columns(DeviceSession.used_at).where(
+            CanvassLink.id == query.link_id
+        )
     rows = page_of_rows(session, statement, (DeviceSession.opened_at, DeviceSession.id), query)
     return Page([from_attributes(DeviceResponse, row) for row in rows.items], rows.next)
+
+
+def _once_per_phone(
+    sessions: Select[*tuple[Any, ...]], revoked_at: ColumnElement[datetime | None]
+) -> Select[*tuple[Any, ...]]:
+    """Keep the session that gives each phone access the longest, and add the phone's last use."""
+    order = (
+        revoked_at.is_not(None),
+        func.coalesce(revoked_at, CanvassLink.until).desc(),
+        DeviceSession.opened_at.desc(),
+        DeviceSession.id,
+    )
+    ranked = sessions.with_only_columns(
+        DeviceSession.id,
+        func.row_number().over(partition_by=DeviceSession.subject, order_by=order).label("rank"),
+        func.max(DeviceSession.used_at).over(partition_by=DeviceSession.subject).label("used_at"),
+    ).subquery()
+    first_condition = (ranked.c.id == DeviceSession.id) & (ranked.c.rank == 1)
+    return sessions.join(ranked, first_condition).add_columns(ranked.c.used_at)
 
 
 def revoke_device(session: Session, device: DeviceSession, link: CanvassLink) -> None:

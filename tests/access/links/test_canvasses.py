@@ -10,6 +10,7 @@ import pytest
 from infra.localisation.clock import TIME_ZONE
 from tests.access.client import Device, ok, signed_in
 from tests.conftest import System
+from tests.support.branches import unused_branch
 
 NewLink = Callable[..., dict[str, Any]]
 
@@ -218,3 +219,32 @@ def test_withdrawing_again_spares_the_access_that_a_phone_has_got_since(
     ok(embedded.call("POST", "access", f"/canvass-links/{link['id']}/revoke", {}))
 
     assert not device.token()["ended"]
+
+
+def test_phone_is_listed_once_with_the_access_that_it_has_now(system: System) -> None:
+    unit = unused_branch()
+
+    def start(hours: int) -> dict[str, Any]:
+        until = (datetime.now(UTC) + timedelta(hours=hours)).isoformat()
+        body = {"unit": unit, "until": until, "devices": 5}
+        return dict(ok(system.call("POST", "access", "/canvass-links", body)))
+
+    returning, paired, gone_home = (Device(system) for _ in range(3))
+    earlier = start(hours=3)
+    ok(returning.open(earlier["token"]))
+    ok(gone_home.open(earlier["token"]))
+    ok(system.call("POST", "access", f"/canvass-links/{earlier['id']}/end-canvass", {}))
+    current = start(hours=2)
+    ok(returning.open(current["token"]))
+    ok(paired.open(ok(returning.post("/access/codes"))["code"]))
+
+    path = f"/sessions?unit={unit}&limit=1"
+    first = ok(system.call("GET", "access", path))
+    second = ok(system.call("GET", "access", f"{path}&cursor={first['next']}"))
+
+    assert second["next"] is None
+    states = [(row["subject"], row["state"]) for row in first["items"] + second["items"]]
+    assert states == [
+        (returning.token()["subject"], "open"),
+        (gone_home.token()["subject"], "ended"),
+    ]

@@ -53,13 +53,16 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
 
     page.reload()
     expect(page.get_by_text("25 % av målet")).to_be_visible()
-    page.get_by_role("button", name=f"Sätt mål: {name_of(BRANCH)}").first.click()
+    page.get_by_role("button", name=f"Ändra mål: {name_of(BRANCH)}").first.click()
     page.get_by_label("Mål, antal samtal").fill("")
     submit_form(page)
     expect(page.get_by_text("Ni har inget mål")).to_be_visible()
+    expect(page.get_by_role("button", name=f"Sätt mål: {name_of(BRANCH)}").first).to_be_visible()
     press(page, "Ångra")
     expect(page.get_by_text("25 % av målet")).to_be_visible()
 
+    page.goto("/doors")
+    expect(page.get_by_text("räknas både som knackad och som kvar")).to_be_visible()
     page.goto("/doors/results")
     choose_more(page, "Resultat vid dörrarna")
     expect(page.locator(".door-figures dd")).to_have_text(["10", "0", "24", "9", "3", "2"])

@@ -6,7 +6,8 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, new_page, sign_in
-from tests.web.controls import click, field
+from tests.web.controls import click, field, save
+from tests.web.menus import choose_more
 
 START = "Starta dörrknackningen"
 END = "Avsluta dörrknackningen"
@@ -90,3 +91,25 @@ def test_officer_chooses_among_running_campaigns_and_a_new_code_keeps_the_choice
 
     links = ok(embedded.call("GET", "access", f"/canvass-links?unit={BUSY_BRANCH}"))["items"]
     assert [link["campaign_id"] for link in links] == [june, june]
+
+
+def test_doors_tab_leads_a_newcomer_to_a_campaign_and_to_addresses(
+    page: Page, embedded: System
+) -> None:
+    dialog = page.get_by_role("dialog")
+    sign_in(page, embedded, "programme_officer", unused_branch())
+    page.goto("/doors")
+    click(page, START)
+    expect(dialog).to_contain_text("”Ny kampanj” under ”Fler val”")
+    page.go_back()
+
+    choose_more(page, "Ny kampanj")
+    field(page, "Namn").fill("Maj")
+    save(page, "Kampanjen är sparad.")
+    click(page, START)
+    expect(dialog.get_by_label("Kampanj")).to_contain_text("Maj")
+    page.go_back()
+
+    click(page, "Läs in adresser")
+    expect(dialog.get_by_role("heading", name="Läs in adresser")).to_be_visible()
+    expect(dialog).to_contain_text("vilka dörrar som är kvar")

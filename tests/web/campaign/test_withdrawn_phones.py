@@ -86,6 +86,7 @@ def test_void_of_a_row_names_and_removes_what_the_row_shows(
     click(row, "Stryk rapporterna")
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("8 samtal och 3 knackningar")
+    expect(dialog).to_contain_text("liksom samtalens ämnen")
     send(phone_report(ROW_UNIT, arena="workplace"))
 
     click(dialog, "Stryk rapporterna")

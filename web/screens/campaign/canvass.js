@@ -218,13 +218,16 @@ export class Canvass {
     const title = t(running ? "doors.new_code" : "doors.start");
     const suggestedEnd = suggestEnd();
     const campaigns = choices ?? [];
+    /** @param {Fields} f */
+    const renderCampaignChoice = (f) =>
+      choices ? renderCampaignField(f, choices, this.suggestedCampaignId) : renderWarning(t("doors.campaigns_unknown"));
     await openFormDialog({
       title,
       submitLabel: title,
       limits: limits.CanvassLinkRequest,
       fields: (f) => html`
         <p>${t(running ? "doors.new_code_about" : "doors.start_about")}</p>
-        ${choices ? renderCampaignField(f, choices, this.suggestedCampaignId) : renderWarning(t("doors.campaigns_unknown"))}
+        ${running ? nothing : renderCampaignChoice(f)}
         ${renderNoFreeAreaWarning(totals, running ? this.state.value?.campaign : chosenCampaign(f.values, campaigns))}
         ${running ? nothing : renderEndField(f, suggestedEnd)}
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, value: 50 })}`,

@@ -46,7 +46,7 @@ export async function fetchCampaignChoices(unit) {
  * @param {string | undefined} suggestedId
  */
 export function renderCampaignField(fields, campaigns, suggestedId) {
-  if (!campaigns.length) return nothing;
+  if (!campaigns.length) return html`<p class="soft">${t("doors.no_running_campaign")}</p>`;
   const value = campaigns.length === 1 ? campaigns[0]?.id : suggestedId;
   const choices = [
     ...(value ? [] : [{ value: "", label: "–" }]),

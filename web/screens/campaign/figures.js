@@ -14,7 +14,8 @@ export const renderFigures = ({ door_count, doors_left, doors, conversations }) 
       <dd>${door_count ? html`<b>${formatNumber(doors_left ?? 0)}</b> <span class="soft nowrap">${t("doors.of", { count: door_count })}</span>` : t("doors.unknown")}</dd></div>
     <div><dt>${t("doors.at_doors")}</dt><dd><b>${formatNumber(conversations)}</b></dd></div>
   </dl>
-  ${door_count ? bar(1 - (doors_left ?? 0) / door_count) : nothing}`;
+  ${door_count ? bar(1 - (doors_left ?? 0) / door_count) : nothing}
+  ${doors && doors_left ? html`<p class="soft">${t("doors.knocked_and_left")}</p>` : nothing}`;
 
 /**
  * Large numbers with their labels.

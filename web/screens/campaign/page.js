@@ -23,6 +23,7 @@ import { Table } from "../../ui/table.js";
 import { loadBranchNames, unitName } from "../../ui/unit_name.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { createArea } from "./area_form.js";
+import { createCampaign } from "./campaigns/campaign_form.js";
 import { Canvass } from "./canvass.js";
 import { renderFigures } from "./figures.js";
 import { openAddressForm } from "./import/addresses.js";
@@ -63,6 +64,7 @@ export default function doorsScreen({ unit, query }) {
       button(t("addresses.title"), () => openAddressForm(unit.code)),
       button(t("results.title"), buildUrl("/doors/day")),
       button(t("phones.link"), buildUrl("/doors/phones")),
+      button(t("campaigns.new"), () => createCampaign(unit.code)),
     ];
     const statusMenu = hasNoAreas ? nothing : renderStatusMenu(status, totals);
     const rows = renderResource(areas, ({ items, loadMore }) =>
@@ -84,15 +86,15 @@ export default function doorsScreen({ unit, query }) {
  * @param {boolean} shouldMakeAreas
  */
 function renderToolbarButtons(unit, shouldMakeAreas) {
-  const pasteAddresses = shouldMakeAreas
-    ? button(t("doors.paste"), () => openAddressForm(unit.code), { variant: "primary" })
+  const importAddresses = shouldMakeAreas
+    ? button(t("addresses.title"), () => openAddressForm(unit.code), { variant: "primary" })
     : nothing;
   const newArea = button(t("doors.new_area"), () => createArea(unit.code), { icon: "plus", variant: "tertiary" });
   // `programme` is the installation's configuration, which need not describe any election districts.
   const electionDistricts = programme.elections
     ? button(t("districts.page"), buildUrl("/doors/districts"), { icon: "map-pin", variant: "tertiary" })
     : nothing;
-  return html`${pasteAddresses}${newArea}${electionDistricts}`;
+  return html`${importAddresses}${newArea}${electionDistricts}`;
 }
 
 /** @param {Totals} totals */

@@ -135,10 +135,13 @@ function buildButtonOptions(campaign, nextStep) {
   return { actions: html`${nextStep.renderButton(isOpen)}${addReport}`, menuItems };
 }
 
+/** @param {{target: number | null}} progress */
+const goalLabel = ({ target }) => t(target ? "campaigns.change_goal" : "campaigns.set_goal");
+
 /** @param {ShownCampaign} campaign */
 function renderProgressCard(campaign) {
   const { progress } = campaign;
-  const actions = button(t("campaigns.set_goal"), () => setGoal(campaign.id, progress), { ariaContext: progress.name });
+  const actions = button(goalLabel(progress), () => setGoal(campaign.id, progress), { ariaContext: progress.name });
   // The *pace* is the fraction of the campaign's days that have passed, and only an open campaign with a last day has
   // one. The bar draws it as a line, which the text "campaigns.pace" explains.
   const hasPaceLine = paceOf(campaign) !== undefined;
@@ -246,7 +249,7 @@ function createChildUnitsTable() {
       { label: t("campaigns.of_goal"), cell: (row) => renderShareCell(row.campaign, row), sortBy: (row) => row.share },
       {
         cell: (row) =>
-          button(t("campaigns.set_goal"), () => setGoal(row.campaign.id, row), {
+          button(goalLabel(row), () => setGoal(row.campaign.id, row), {
             variant: "tertiary",
             ariaContext: row.name,
           }),

@@ -105,6 +105,7 @@ export default {
   },
   "campaigns.pace": "The line shows where you should be today.",
   "campaigns.no_goal": "You have no goal in this campaign yet.",
+  "campaigns.change_goal": "Change goal",
   "campaigns.set_goal": "Set goal",
   "campaigns.goal_of": "Goal for {name}",
   "campaigns.goal_saved": "The goal is saved.",
@@ -230,7 +231,7 @@ export default {
   "doors.at_addresses": { one: "unknown, {count} address", other: "unknown, {count} addresses" },
   "doors.border": "Border",
   "doors.by_door": "Report door by door",
-  "doors.by_door_hint": "The next canvass then continues where this one ended.",
+  "doors.by_door_hint": "The next volunteer in an area then sees which doors are left.",
   "doors.change": "Change",
   "doors.change_title": "Change {name}",
   "doors.code_about": "Let the volunteers scan the code, or send the link. You can show it until you leave the page.",
@@ -257,7 +258,7 @@ export default {
   "doors.draw": "Draw on a map",
   "doors.earlier_rounds": "Earlier rounds",
   "doors.empty.all":
-    "There are no areas yet. Paste a list of addresses, and it is divided into areas that a volunteer can cover in a canvass.",
+    "There are no areas yet. Paste a list of addresses or choose a file, and it is divided into areas that a volunteer can cover in a canvass.",
   "doors.empty.assigned": "No area is handed out. Start the canvass, and each volunteer gets one.",
   "doors.empty.done": "No area is done yet. Volunteers mark their areas as done on their phones.",
   "doors.empty.free": "No area is free. Add a new one, or hand one out again.",
@@ -288,6 +289,7 @@ export default {
   "doors.keyboard":
     "With a keyboard: move the map with the arrow keys, zoom with + and −, and place corners in the centre.",
   "doors.knocked": "Knocked",
+  "doors.knocked_and_left": "A door marked “Come back” counts both as knocked and as left.",
   "doors.map": "Map",
   "doors.map_about": "The map is never necessary. It only shows where the area is.",
   "doors.as_table": "Table",
@@ -343,6 +345,8 @@ export default {
   "doors.campaign_hint": "All of the volunteers’ conversations count towards it, and their phones show its text.",
   "doors.campaigns_unknown":
     "The campaigns cannot be fetched right now. A canvass that you start now belongs to no campaign.",
+  "doors.no_running_campaign":
+    "No door-knocking campaign is running. To count the conversations towards one, first choose “New campaign” under “More options”.",
   "doors.no_campaign": "No campaign",
   "doors.without_campaign": "The canvass belongs to no campaign.",
   "doors.no_free_chosen_area":
@@ -377,7 +381,6 @@ export default {
   "doors.until": "Ends at",
   "doors.ends_today": "Today.",
   "doors.ends_tomorrow": "That time is tomorrow.",
-  "doors.paste": "Paste addresses",
   "doors.tomorrow": "tomorrow {time}",
   "doors.use_addresses": "Write addresses instead",
   "doors.use_number": "Write the number of doors only",
@@ -562,7 +565,7 @@ export default {
   "results.void": "Void the reports",
   "results.void_title": "Void the reports of {name}?",
   "results.void_about":
-    "{conversations} and {knocks} from {day} stop counting, and the doors can be knocked on again. This cannot be undone.",
+    "{conversations} and {knocks} from {day} stop counting, and so do the conversations’ topics from tomorrow. The doors can be knocked on again. This cannot be undone.",
   "results.conversation_count": { one: "{count} conversation", other: "{count} conversations" },
   "results.knock_count": { one: "{count} knock", other: "{count} knocks" },
   "results.knocks": "Knocks",

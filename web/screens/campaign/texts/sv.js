@@ -103,6 +103,7 @@ export default {
   },
   "campaigns.pace": "Strecket visar var ni bör ligga i dag.",
   "campaigns.no_goal": "Ni har inget mål i kampanjen än.",
+  "campaigns.change_goal": "Ändra mål",
   "campaigns.set_goal": "Sätt mål",
   "campaigns.goal_of": "Mål för {name}",
   "campaigns.goal_saved": "Målet är sparat.",
@@ -222,7 +223,7 @@ export default {
   "doors.at_addresses": { one: "okänt, {count} adress", other: "okänt, {count} adresser" },
   "doors.border": "Gräns",
   "doors.by_door": "Rapportera dörr för dörr",
-  "doors.by_door_hint": "Då fortsätter nästa dörrknackning där den här slutade.",
+  "doors.by_door_hint": "Då ser nästa volontär i området vilka dörrar som är kvar.",
   "doors.change": "Ändra",
   "doors.change_title": "Ändra {name}",
   "doors.code_about": "Låt volontärerna skanna koden, eller skicka länken. Den kan visas tills du lämnar sidan.",
@@ -249,7 +250,7 @@ export default {
   "doors.draw": "Rita på karta",
   "doors.earlier_rounds": "Tidigare omgångar",
   "doors.empty.all":
-    "Här finns inga områden än. Klistra in en lista med adresser, så delas den i områden som en volontär hinner med på en kväll.",
+    "Här finns inga områden än. Klistra in en lista med adresser eller välj en fil, så delas den i områden som en volontär hinner med på en kväll.",
   "doors.empty.assigned": "Inget område är utdelat. Starta dörrknackningen, så får varje volontär ett.",
   "doors.empty.done": "Inget område är klart än. Volontären markerar i sin telefon när området är klart.",
   "doors.empty.free": "Inget område är ledigt. Lägg till ett nytt, eller dela ut ett igen.",
@@ -278,6 +279,7 @@ export default {
   "doors.joined": "Kom med",
   "doors.keyboard": "Med tangentbord: flytta kartan med piltangenterna, zooma med + och −, och sätt hörn i mitten.",
   "doors.knocked": "Knackade",
+  "doors.knocked_and_left": "En dörr med ”Kom tillbaka” räknas både som knackad och som kvar.",
   "doors.map": "Karta",
   "doors.map_about": "Du klarar dig utan karta. Den visar bara var området ligger.",
   "doors.as_table": "Tabell",
@@ -333,6 +335,8 @@ export default {
   "doors.campaign_hint": "Volontärernas alla samtal räknas dit, och kampanjens text visas i deras telefoner.",
   "doors.campaigns_unknown":
     "Kampanjerna går inte att hämta just nu. En dörrknackning som du startar nu hör inte till någon kampanj.",
+  "doors.no_running_campaign":
+    "Ingen kampanj med dörrknackning pågår. Ska samtalen räknas till en kampanj väljer du först ”Ny kampanj” under ”Fler val”.",
   "doors.no_campaign": "Ingen kampanj",
   "doors.without_campaign": "Dörrknackningen hör inte till någon kampanj.",
   "doors.no_free_chosen_area":
@@ -368,7 +372,6 @@ export default {
   "doors.until": "Slutar klockan",
   "doors.ends_today": "I dag.",
   "doors.ends_tomorrow": "Den tiden är i morgon.",
-  "doors.paste": "Klistra in adresser",
   "doors.tomorrow": "i morgon {time}",
   "doors.use_addresses": "Skriv adresser i stället",
   "doors.use_number": "Skriv bara antalet dörrar",
@@ -547,7 +550,7 @@ export default {
   "results.void": "Stryk rapporterna",
   "results.void_title": "Stryka rapporterna från {name}?",
   "results.void_about":
-    "{conversations} och {knocks} från {day} slutar räknas, och ni kan knacka på dörrarna igen. Det går inte att ångra.",
+    "{conversations} och {knocks} från {day} slutar räknas, liksom samtalens ämnen från i morgon. Ni kan knacka på dörrarna igen. Det går inte att ångra.",
   "results.conversation_count": { one: "{count} samtal", other: "{count} samtal" },
   "results.knock_count": { one: "{count} knackning", other: "{count} knackningar" },
   "results.knocks": "Knackningar",

@@ -96,9 +96,21 @@ export function knownOutcomeOfSelectedDoor(area) {
 }
 
 /** @param {string} door */
-export function describeDoor(door) {
+function describeDoor(door) {
   const { floor, doorNumber } = parseDoor(door);
   return t("stairwell.door", { floor, door: doorNumber });
+}
+
+/**
+ * Says where a door is, also while another entrance is shown. A house with one door needs only its address.
+ * @param {Area} area
+ * @param {string} door
+ */
+export function describePlace({ entrances }, door) {
+  const { entranceNumber } = parseDoor(door);
+  const entrance = entrances[entranceNumber - 1];
+  if (doorGrid(entrance, entranceNumber).flat().length === 1) return entrance.label;
+  return entrances.length > 1 ? `${entrance.label} – ${describeDoor(door)}` : describeDoor(door);
 }
 
 /**
@@ -146,9 +158,11 @@ function renderEntrancePicker(area, shownNumber, onSelect) {
     const firstUnfinished = [...area.open, ...area.later].find((door) => doors.includes(door));
     onSelect(firstUnfinished ?? doors[0]);
   };
-  const options = area.entrances.map(
-    ({ label }, index) => html`<option value=${index + 1} .selected=${index + 1 === shownNumber}>${label}</option>`,
-  );
+  const options = area.entrances.map(({ label }, index) => {
+    const hasLaterDoor = area.later.some((door) => parseDoor(door).entranceNumber === index + 1);
+    const text = hasLaterDoor ? `↻ ${label}, ${t("door.later")}` : label;
+    return html`<option value=${index + 1} .selected=${index + 1 === shownNumber}>${text}</option>`;
+  });
   return html`<label class="field">${t("stairwell.entrance")} <select @change=${onChange}>${options}</select></label>`;
 }
 

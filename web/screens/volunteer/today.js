@@ -18,7 +18,7 @@ import { isOwnTap, log, updateLog } from "../../canvass/queue.js";
 import { dayOf } from "../../canvass/time.js";
 import { t } from "../../texts/volunteer/index.js";
 import { sendAll, sendDue, sendLater, status, TOPICS_WAIT_MS } from "./sender.js";
-import { describeDoor, selectedDoor } from "./stairwell.js";
+import { describePlace, selectedDoor } from "./stairwell.js";
 
 /** @import { Area, Arena, DoorBeforeTap, Entry, Item, Log, Outcome, Tap } from "../../canvass/types.js" */
 
@@ -177,7 +177,7 @@ export async function reportDoors(doors, outcome) {
   const createReport = (door) => createEntry({ ...areaFields(area), door, outcome }, conversations);
   const reports = doors.length ? doors.map(createReport) : [createReport()];
   return saveTap(reports, {
-    what: [t(`outcome.${outcome}`), ...doors.slice(-1).map(describeDoor)],
+    what: [t(`outcome.${outcome}`), ...doors.slice(-1).map((door) => describePlace(area, door))],
     doors: doors.map((door) => snapshotDoor(area, door)),
     assignment_id: area.assignment_id,
     // A conversation is held back while the volunteer chooses its topics. That wait is timed by the phone's own clock.

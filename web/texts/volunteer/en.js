@@ -10,7 +10,7 @@ export default {
   "page.unreachable": "The page cannot reach the server.",
   "page.again": "Try again",
   "page.withdrawn":
-    "The access of this phone was withdrawn. Reports that had not been sent do not count, and everything that the page had stored here is deleted.",
+    "The access of this phone was withdrawn. What was sent until now counts, unless it is voided. Reports that had not been sent do not count, and everything that the page had stored here is deleted.",
   "page.not_saved": "Not saved yet: {what}",
   "page.waiting": "Waiting for a reply …",
   "page.changed_elsewhere": "The page had changed in another tab, so your tap was not saved. Check, and tap again.",

@@ -10,7 +10,7 @@ export default {
   "page.unreachable": "Sidan får ingen kontakt med servern.",
   "page.again": "Försök igen",
   "page.withdrawn":
-    "Åtkomsten är avstängd på den här telefonen. Rapporter som inte hade skickats räknas inte, och allt som sidan hade sparat här är borttaget.",
+    "Åtkomsten är avstängd på den här telefonen. Det som har skickats fram till nu räknas, om det inte stryks. Rapporter som inte hade skickats räknas inte, och allt som sidan hade sparat här är borttaget.",
   "page.not_saved": "Inte sparat än: {what}",
   "page.waiting": "Väntar på svar …",
   "page.changed_elsewhere": "Sidan hade ändrats i en annan flik, så ditt tryck sparades inte. Se efter och tryck igen.",

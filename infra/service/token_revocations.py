@@ -129,8 +129,12 @@ def check_phone_token(session: Session, caller: Caller) -> None:
     Its lock makes a revocation wait for the commit, and so see what this transaction has written.
     """
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS, shared=True)
-    if _is_revoked(session, _phone_key(caller.subject), caller.issued):
+    if is_phone_token_revoked(session, caller):
         raise Unauthorized("The phone's access may have ended. Use a new token.")
+
+
+def is_phone_token_revoked(session: Session, caller: Caller) -> bool:
+    return _is_revoked(session, _phone_key(caller.subject), caller.issued)
 
 
 def _phone_key(subject: str) -> str:

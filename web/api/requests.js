@@ -273,6 +273,10 @@ const phone = { token: "", renewAt: 0 };
 
 export const isTokenDue = () => Date.now() >= phone.renewAt;
 
+export function makeTokenDue() {
+  phone.renewAt = 0;
+}
+
 /**
  * The renewal that is under way.
  * @type {Promise<Access["TokenResponse"]> | null}
@@ -307,7 +311,7 @@ export async function sendAsPhone(onSession, ...[path, body, headers, method]) {
     return await send(path, body, { Authorization: `Bearer ${phone.token}`, ...headers }, method);
   } catch (error) {
     // The token can expire before `renewAt` if the phone's clock is set back, so let the next request renew it.
-    if (hasErrorCode(error, "unauthorized")) phone.renewAt = 0;
+    if (hasErrorCode(error, "unauthorized")) makeTokenDue();
     throw error;
   }
 }

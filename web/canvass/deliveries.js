@@ -5,7 +5,7 @@
  * therefore never waits for an earlier one, from this tab or another.
  */
 
-import { ServiceUnavailableError, sendAsPhone, sendAsPhoneAtOnce } from "../api/requests.js";
+import { makeTokenDue, ServiceUnavailableError, sendAsPhone, sendAsPhoneAtOnce } from "../api/requests.js";
 import { isOwnTap, log, syncLog, updateLog } from "./queue.js";
 
 /** @import { Item, Tap } from "./types.js" */
@@ -75,9 +75,10 @@ export async function sendBeforeLeaving() {
  * @param {Item[]} items
  * @param {Campaign["PhoneReportsResponse"]} response
  */
-async function settle(items, { results, voided, ended_assignments }) {
+async function settle(items, { results, voided, ended_assignments, needs_new_token }) {
   // Something else may have responded, such as a Wi-Fi's sign-in page.
   if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new ServiceUnavailableError();
+  if (needs_new_token) makeTokenDue();
   await updateLog({ type: "settle", results, voided, ended_assignments });
   afterResponse();
 }

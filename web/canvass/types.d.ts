@@ -9,7 +9,7 @@ export type Result = Campaign["PhoneReportResult"];
 export type Cause = NonNullable<Result["cause"]>;
 
 /** `difference` is the server's time minus the phone's, in milliseconds. */
-export type Session = Access["SessionResponse"] & { difference: number; seen_at?: number };
+export type Session = Access["SessionResponse"] & { difference: number; seen_at?: number; ended?: boolean };
 
 export type DoorState = "open" | "later" | "done";
 

@@ -32,6 +32,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import ARENAS
 from infra.security.caller import Caller
+from infra.service.token_revocations import is_phone_token_revoked
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import ChoiceField, IsoDateTime, StrictInt, UnitCode
 from infra.validation.schema import UNSET, not_none
@@ -138,6 +139,8 @@ class PhoneReportsResponse(BatchResponse):
     """The caller's assignments that have ended early, whose areas the phone must stop showing."""
     voided: Sequence[VoidedDay]
     """The caller's conversations of the last eight days that an officer has voided."""
+    needs_new_token: bool
+    """Whether the caller's canvass or access may have ended. A new token says if it has."""
 
 
 @dataclass(frozen=True)
@@ -189,8 +192,12 @@ class PhoneQueue:
         with self._database.read_only() as session:
             voided = list_voided_days(session, self._caller.subject)
             ended = list_ended_assignments(session, self._caller.subject)
+            # The token is not refused, because a page that is closing could not send again.
+            is_revoked = is_phone_token_revoked(session, self._caller)
         fields = {**vars(response), "results": results}
-        return PhoneReportsResponse(**fields, ended_assignments=ended, voided=voided)
+        return PhoneReportsResponse(
+            **fields, ended_assignments=ended, voided=voided, needs_new_token=is_revoked
+        )
 
     def _store_item(self, report: PhoneReport, details: dict[str, Any]) -> CreateResult[_Effect]:
         """Store or refuse an item, and write the further fields of its result to `details`."""

@@ -15,6 +15,7 @@ from tests.chaos.proxy import Network
 from tests.conftest import System
 from tests.web.phone import Phone, outlast_double_tap
 
+ENDED = "Din tid är slut. Det du har sparat skickas ändå. Be om en ny länk om du vill fortsätta."
 AGE_LAST_REQUEST = """async () => {
   const { updateState } = await import("/web/canvass/storage.js");
   await updateState("log", (log) => ({ ...log, askedAt: log.askedAt - 24 * 3600_000 }));
@@ -53,6 +54,20 @@ def press(phone: Phone, name: str) -> None:
 def read_area(phone: Phone) -> dict[str, Any]:
     [area] = ok(phone.system.call("GET", "campaign", f"/areas?unit={phone.link['unit']}"))["items"]
     return dict(area)
+
+
+def leave_area(phone: Phone) -> None:
+    phone.page.once("dialog", lambda dialog: dialog.accept())
+    press(phone, "Klar med området")
+    expect(phone.page.get_by_role("button", name="Hämta område")).to_be_enabled()
+
+
+def end_canvass(phone: Phone) -> None:
+    """Send the requests of the button "End the canvass"."""
+    path = f"/canvass-links/{phone.link['id']}/end-canvass"
+    phones = ok(phone.system.call("POST", "access", path, {}))["phones"]
+    areas = {"unit": phone.link["unit"], "assignees": phones}
+    ok(phone.system.call("POST", "campaign", "/areas/take-back", areas))
 
 
 @pytest.mark.parametrize("has_new_link", [True, False])
@@ -95,6 +110,71 @@ def test_next_report_tells_that_the_area_was_taken_back(phone: Phone) -> None:
     expect(phone.page.get_by_text("Området var återlämnat. Knacka inte")).to_be_visible()
     expect(phone.page.get_by_role("button", name="Hämta område")).to_be_visible()
     assert phone.moved() == 1
+
+
+@pytest.mark.parametrize("has_area", [True, False])
+def test_next_report_tells_that_the_canvass_has_ended(phone: Phone, has_area: bool) -> None:
+    page = phone.page
+    if not has_area:
+        leave_area(phone)
+    phone.proxy.cut()
+    phone.tap()
+    end_canvass(phone)
+    phone.proxy.heal()
+
+    phone.wait_until_sent()
+
+    expect(page.locator("header small")).to_have_text("Din tid är slut")
+    expect(page.get_by_role("alert")).to_have_text([ENDED])
+    expect(page.get_by_role("button", name="Hämta område")).to_have_count(0)
+    assert phone.moved() == 1
+
+
+def test_asking_for_an_area_tells_that_the_canvass_has_ended(phone: Phone) -> None:
+    leave_area(phone)
+    end_canvass(phone)
+
+    press(phone, "Hämta område")
+
+    expect(phone.page.get_by_role("alert")).to_have_text([ENDED])
+    expect(phone.page.locator(".hint")).to_have_text("")
+
+
+def test_withdrawn_phone_says_that_its_last_report_counts(phone: Phone) -> None:
+    unit = phone.link["unit"]
+    [session] = ok(phone.system.call("GET", "access", f"/sessions?unit={unit}"))["items"]
+    phone.proxy.cut()
+    phone.tap()
+    ok(phone.system.call("POST", "access", f"/sessions/{session['id']}/revoke", {}))
+    phones = [{"subject": session["subject"], "since": session["opened_at"]}]
+    clear_up = {"unit": unit, "phones": phones, "voids_reports": False, "frees_areas": True}
+    ok(phone.system.call("POST", "campaign", "/phones/clear-up", clear_up))
+    phone.proxy.heal()
+
+    phone.send()
+
+    expect(phone.page.get_by_role("alert")).to_contain_text("skickats fram till nu räknas")
+    assert phone.moved() == 1
+
+
+def test_houses_are_named_by_their_addresses(phone: Phone) -> None:
+    page = phone.page
+    houses = [{"label": f"Byvägen {number}", "floors": 1, "doors": 1} for number in (1, 3)]
+    entrances = [*houses, {"label": "Torget 2", "floors": 1, "doors": 2}]
+    area = {"unit": phone.link["unit"], "name": "Husen", "entrances": entrances, "mode": "visits"}
+    ok(phone.system.call("POST", "campaign", "/areas", area))
+    leave_area(phone)
+    press(phone, "Hämta område")
+
+    press(phone, "Kom tillbaka")
+
+    expect(page.locator(".last span")).to_have_text("Sparat: Kom tillbaka – Byvägen 1")
+    expect(page.get_by_label("Port").get_by_role("option")).to_have_text(
+        ["↻ Byvägen 1, kom tillbaka", "Byvägen 3", "Torget 2"]
+    )
+    press(phone, "Ingen öppnade")
+    press(phone, "Ingen öppnade")
+    expect(page.locator(".last span")).to_contain_text("Torget 2 – Våning 1, dörr 1")
 
 
 def test_next_report_tells_that_the_reports_were_voided(phone: Phone) -> None:

@@ -146,6 +146,7 @@ async function runOnline(request) {
 async function handleFailure(error) {
   await noteFailure(error);
   if (!(error instanceof ApiError)) return t("page.no_coverage");
+  if (error.path.endsWith("/hand-out") && status.session?.ended) return ""; // The page says that it has ended.
   if (error.code === "too_many_areas") return t("area.limit");
   return t(error.code === "no_free_area" ? "area.none_free" : "page.refused");
 }

@@ -12,7 +12,7 @@
 
 import { ApiError, isTokenDue, isTokenRefusal, renewToken, ServiceUnavailableError } from "../../api/requests.js";
 import { onResponse, sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
-import { deleteStoredData, log, onChangeInOtherTab, syncLog } from "../../canvass/queue.js";
+import { deleteStoredData, log, onChangeInOtherTab, syncLog, updateLog } from "../../canvass/queue.js";
 import { readState, saveState } from "../../canvass/storage.js";
 
 /** @import { Session, Tap } from "../../canvass/types.js" */
@@ -124,6 +124,9 @@ async function trySending(mustWait) {
   try {
     if (status.access !== "open" || isTokenDue()) await storeSession(await renewToken());
     await sendQueue(storeSession, mustWait);
+    // A response can ask for a new token, which says if the canvass or the access has ended.
+    if (isTokenDue()) await storeSession(await renewToken());
+    if (status.session?.ended) await forgetArea();
     failuresInARow = 0;
     status.isOnline = true;
   } catch (error) {
@@ -136,6 +139,13 @@ async function trySending(mustWait) {
   clearTimeout(retryTimer);
   if (log.queue.length) retryTimer = setTimeout(sendDue, retrySeconds * 1000);
   rerender();
+}
+
+/** An area ends with its canvass. If that ended early, the area was taken back too, which is then no news. */
+async function forgetArea() {
+  if (log.area) await updateLog({ type: "endArea", assignmentId: log.area.assignment_id });
+  const remark = log.remarks.find(({ effect, cause }) => effect === "area_lost" && cause === "taken_back");
+  if (remark) await updateLog({ type: "dismiss", noticeId: remark.id });
 }
 
 /**

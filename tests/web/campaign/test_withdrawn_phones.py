@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.door_reports import phone_report, tallied_doors
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
@@ -16,8 +17,7 @@ from tests.web.steps.goal_board import conversations_on_board
 
 UNIT = "0763"
 """Tingsryd, a branch that no other test uses."""
-ROW_UNIT = "2361"
-"""Härjedalen, which no other test uses either."""
+ROW_UNIT = unused_branch()
 
 
 def report_and_take_area(system: System, link_token: str) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from services.membership.importing.schemas import PART_BYTES
+from infra.domain.file_parts import PART_BYTES
 from tests.support.process import ServiceProcess, eventually
 
 BUSY = ("reading", "previewing", "applying")

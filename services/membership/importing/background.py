@@ -8,6 +8,7 @@ has a subprocess, which must survive between the steps, so it is a generator ins
 from collections.abc import Generator
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from nameko.extensions import DependencyProvider
@@ -19,13 +20,16 @@ from infra.database.job_records import take_first
 from infra.domain.organisation.units import VersionCache
 from infra.localisation import clock
 from infra.programme.tree import Tree
+from infra.tables.reader_process import run_reader
 from services.membership.importing.applying import apply_rows, create_units
-from services.membership.importing.files.reader_process import run_reader
+from services.membership.importing.files import reader
 from services.membership.importing.jobs import ImportJob, ImportStopped
 from services.membership.importing.leftovers import delete_leftovers
 from services.membership.importing.models import Import
 from services.membership.importing.reading import RunReader, read_file
 from services.membership.member_details.index_keys import Vaults
+
+READ_IN_SUBPROCESS = partial(run_reader, reader.__name__)
 
 
 @dataclass(frozen=True)
@@ -33,7 +37,7 @@ class ImportRunner:
     database: Database
     vaults: Vaults
     tree: VersionCache[Tree]
-    run_reader: RunReader = run_reader
+    run_reader: RunReader = READ_IN_SUBPROCESS
 
     def read_steps(self) -> Generator[bool, None, None]:
         """Read or preview the oldest waiting file, and yield True after each step."""

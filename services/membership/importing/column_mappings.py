@@ -1,4 +1,4 @@
-"""Remembers how a unit mapped the columns of the files that the browser reads by itself."""
+"""Remembers how a unit mapped the columns of its address lists, borders and election results."""
 
 from dataclasses import dataclass
 from typing import Annotated

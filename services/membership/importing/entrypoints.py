@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from infra.database import Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.domain.file_parts import PART_BYTES, FilePartRequest
 from infra.formats import csv
 from infra.programme.tree import Tree, check_open_unit
 from infra.service import http, timer
@@ -34,7 +35,7 @@ from services.membership.importing import (
 from services.membership.importing.background import ImportRunner, ReaderProvider
 from services.membership.importing.models import Import
 from services.membership.importing.permissions import check_visible, require_register_scopes
-from services.membership.importing.schemas import PART_BYTES, ImportResponse
+from services.membership.importing.schemas import ImportResponse
 from services.membership.member_details.permissions import RequiredPurpose
 from services.membership.member_details.vault import Vault
 from services.membership.register.fees.fee_lists import FEES_SCOPE
@@ -98,7 +99,7 @@ class ImportingEntrypoints(EntrypointsBase):
         session: Session,
         vault: Vault,
         member_import: VisibleImport,
-        body: schemas.FilePartRequest,
+        body: FilePartRequest,
     ) -> ImportResponse:
         """Upload one part of an import's file. The last part sets the status to `reading`."""
         member_import.require_uploader_and_save_rights(self.caller)

@@ -1,54 +1,40 @@
-"""Stores an uploaded file in the database, and reads it back.
+"""Stores an import's file in encrypted pieces. See `infra/domain/file_parts.py`."""
 
-A file arrives in *parts*, one in each request, as Base64. Each part is stored as 20 smaller
-*pieces*, which are encrypted separately.
-"""
+from base64 import b64encode
+from uuid import UUID
 
-from base64 import b64decode, b64encode
-from typing import TypedDict
-from uuid import UUID, uuid5
-
-from sqlalchemy import ForeignKey, LargeBinary, delete, func, select
+from sqlalchemy import ForeignKey, delete
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.core.errors import invalid
-from infra.database import Base, insert_ignore
-from services.membership.importing import schemas
+from infra.database import insert_ignore
+from infra.domain.file_parts import (
+    FilePartRequest,
+    FilePiece,
+    check_part,
+    cut_into_pieces,
+    is_whole,
+)
 from services.membership.importing.models import Import
-from services.membership.importing.schemas import PART_BYTES
 from services.membership.member_details.vault import Vault
 
-PIECE_BYTES = PART_BYTES // 20
 
-
-class PieceContent(TypedDict):
-    base64: str
-
-
-class ImportPiece(Base):
-    """An encrypted piece of an uploaded file. `start` is its offset in bytes."""
+class ImportPiece(FilePiece):
+    """An encrypted piece of an import's file."""
 
     __tablename__ = "import_piece"
 
-    id: Mapped[UUID] = mapped_column(primary_key=True)
     import_id: Mapped[UUID] = mapped_column(ForeignKey("member_import.id"))
-    start: Mapped[int]
-    content: Mapped[bytes] = mapped_column(LargeBinary)
 
 
-def store_part(
-    session: Session, vault: Vault, upload: Import, part: schemas.FilePartRequest
-) -> None:
+def store_part(session: Session, vault: Vault, upload: Import, part: FilePartRequest) -> None:
     """Store a part of the file, idempotently. Once all parts are stored, a job reads the file."""
-    _check_part(upload, part)
+    check_part(upload.size, part)
     if upload.status == "cancelled":
         raise upload.wrong_status_error()
     if upload.status != "uploading":
         return  # The file is whole, so this part is a repeat.
     _store_pieces(session, vault, upload, part.offset, part.content)
-    # No piece is stored twice, and only the last can be short, so the count shows if any is absent.
-    stored = select(func.count()).where(ImportPiece.import_id == upload.id)
-    if session.scalars(stored).one() * PIECE_BYTES >= upload.size:
+    if is_whole(session, ImportPiece.import_id == upload.id, upload.size):
         upload.status = "reading"
 
 
@@ -60,24 +46,6 @@ def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> N
 
 
 def _store_pieces(session: Session, vault: Vault, upload: Import, offset: int, base64: str) -> None:
-    length = PIECE_BYTES * 4 // 3  # Base64 has four characters for every three bytes.
-    pieces = []
-    for index in range(0, len(base64), length):
-        start = offset + index * 3 // 4
-        content = vault.encrypt(PieceContent(base64=base64[index : index + length]))
-        piece_id = uuid5(upload.id, str(start))
-        pieces.append(ImportPiece(id=piece_id, import_id=upload.id, start=start, content=content))
-    insert_ignore(session, ImportPiece, pieces)
-
-
-def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:
-    if part.offset % PART_BYTES or part.offset >= upload.size:
-        raise invalid("offset", f"Use a multiple of {PART_BYTES} that is below the file's size.")
-    try:
-        size = len(b64decode(part.content, validate=True))
-    except ValueError:
-        raise invalid("content", "Not Base64. Encode the bytes without line breaks.") from None
-    expected = min(PART_BYTES, upload.size - part.offset)
-    expected_characters = (expected + 2) // 3 * 4
-    if size != expected or len(part.content) != expected_characters:
-        raise invalid("content", f"The part has the wrong size. Send {expected} bytes.")
+    pieces = cut_into_pieces(vault, upload.id, offset, base64)
+    rows = [ImportPiece(import_id=upload.id, **piece) for piece in pieces]
+    insert_ignore(session, ImportPiece, rows)

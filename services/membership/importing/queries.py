@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import subtree_condition
+from infra.domain.file_parts import PART_BYTES
 from infra.localisation.texts import TEXTS
 from infra.programme.tree import Tree
 from infra.security.caller import Caller
@@ -35,7 +36,7 @@ def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.Imp
         schemas.ImportResponse,
         upload,
         name=details["name"],
-        part_bytes=schemas.PART_BYTES,
+        part_bytes=PART_BYTES,
         is_mine=upload.who == caller.subject,
         counts=schemas.ImportCounts(**counts),
         mailed=upload.counts.get("mailed", 0),

@@ -10,21 +10,19 @@ The generators yield True after each short step, so that the service can stop be
 """
 
 import time
-from base64 import b64decode
 from collections.abc import Callable, Generator, Iterator
 from contextlib import closing
 from dataclasses import asdict
 from typing import Any
 
-from sqlalchemy import select
-
+from infra.domain.file_parts import read_pieces
 from infra.programme.tree import ROOT
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.details import chosen_columns, left_out_columns
 from services.membership.importing.files.reader import NO_TABLE, Describe, Task, Validate
 from services.membership.importing.jobs import ImportJob
 from services.membership.importing.memory import recall
-from services.membership.importing.pieces import ImportPiece, PieceContent, replace_file
+from services.membership.importing.pieces import ImportPiece, replace_file
 from services.membership.importing.preview import finish_preview, preview_rows
 from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.stopping import fail_import
@@ -47,7 +45,8 @@ def read_file(job: ImportJob, run_reader: RunReader) -> Iterator[bool]:
     """Run the reader, and handle its messages. Yields after each transaction."""
     vault = job.open_vault()
     task = _build_task(job, vault)
-    with closing(run_reader(task, _read_pieces(job, vault))) as messages:
+    pieces = read_pieces(job.database, vault, ImportPiece, ImportPiece.import_id == job.snapshot.id)
+    with closing(run_reader(task, pieces)) as messages:
         yield from _handle_messages(job, messages)
     if job.snapshot.status == "previewing":
         while _link_recruiters(job):
@@ -121,19 +120,6 @@ def _build_task(job: ImportJob, vault: Vault) -> Task:
         layout=details.get("layout", {}),
         step=step,
     )
-
-
-def _read_pieces(job: ImportJob, vault: Vault) -> Iterator[bytes]:
-    """Yield the uploaded file's bytes, one stored piece at a time."""
-    pieces = select(ImportPiece).filter_by(import_id=job.snapshot.id).order_by(ImportPiece.start)
-    previous_start = -1  # The first piece starts at 0.
-    while True:
-        with job.database.read_only() as session:
-            piece = session.scalar(pieces.where(ImportPiece.start > previous_start).limit(1))
-        if piece is None:
-            return
-        yield b64decode(vault.decrypt_as(PieceContent, piece.content)["base64"])
-        previous_start = piece.start
 
 
 def _store_table_or_problem(chunk: Chunk, message: dict[str, Any]) -> None:

@@ -16,9 +16,6 @@ from infra.validation.query_strings import Paging
 from services.membership.importing.files.table_description import MAX_COLUMNS
 from services.membership.importing.register_row import RowStatus
 
-MAX_FILE_BYTES = 30_000_000
-PART_BYTES = 1_500_000
-
 Status = Literal[
     "uploading",
     "reading",
@@ -45,14 +42,6 @@ class ImportRequest:
     name: str
     size: Annotated[int, StrictInt(1)]
     is_fees_only: bool = False
-
-
-@dataclass(frozen=True, kw_only=True)
-class FilePartRequest:
-    """One part of the file in Base64: `part_bytes` bytes from `offset`, or fewer at the end."""
-
-    offset: int
-    content: Annotated[str, Text(max_length=PART_BYTES * 4 // 3)]
 
 
 @dataclass(frozen=True, kw_only=True)

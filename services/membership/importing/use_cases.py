@@ -19,6 +19,7 @@ from infra.database.idempotent_create import (
     matches_request,
 )
 from infra.database.queries import subtree_condition
+from infra.domain.file_parts import MAX_FILE_BYTES
 from infra.localisation import clock
 from infra.localisation.texts import TEXTS
 from infra.programme.retention import RETENTION
@@ -31,7 +32,6 @@ from services.membership.importing.files.columns import SKIPPED, check_columns
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import Import, rights_of
 from services.membership.importing.register_row import KEY_COLUMNS
-from services.membership.importing.schemas import MAX_FILE_BYTES
 from services.membership.member_details.access_log import actor_columns
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -13,6 +13,7 @@ import orjson
 from sqlalchemy import func, select
 
 from infra.database import Database
+from infra.domain.file_parts import PART_BYTES, FilePartRequest
 from infra.domain.organisation.units import VersionCache, load_tree
 from infra.localisation import clock
 from infra.security import context
@@ -72,10 +73,10 @@ class Upload:
         with self.open() as (session, _):
             use_cases.create_import(session, vault, caller, request)
         # Send the last part first, to test that a file's parts may arrive in any order.
-        for offset in reversed(range(0, len(content), schemas.PART_BYTES)):
-            encoded = b64encode(content[offset : offset + schemas.PART_BYTES]).decode()
+        for offset in reversed(range(0, len(content), PART_BYTES)):
+            encoded = b64encode(content[offset : offset + PART_BYTES]).decode()
             with self.open() as (session, upload):
-                part = schemas.FilePartRequest(offset=offset, content=encoded)
+                part = FilePartRequest(offset=offset, content=encoded)
                 pieces.store_part(session, vault, upload, part)
         list(self.jobs.read_steps())
 

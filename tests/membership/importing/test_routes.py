@@ -14,12 +14,13 @@ from nameko.testing.services import worker_factory
 
 from infra.core.errors import Invalid
 from infra.database import Database
+from infra.domain.file_parts import FilePartRequest
 from infra.domain.organisation.units import VersionCache, load_tree
 from infra.security import context
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing import sample
-from services.membership.importing.schemas import FilePartRequest, ImportRequest
+from services.membership.importing.schemas import ImportRequest
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 from services.membership.register.fees.fee_lists import FEES_SCOPE

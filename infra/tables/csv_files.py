@@ -58,13 +58,18 @@ def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
 def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
     """Return the delimiter that produces the most known column headers.
 
-    Ties go to the delimiter that produces the most cells.
+    Ties go to the delimiter that occurs most often. A comma before a space is punctuation, as in
+    "High Road 4, 6, 8", unless the file begins with such a line of names without digits.
     """
+    has_spaced_header = bool(lines and re.fullmatch(r"\D+, \D+", lines[0]))
+    text = "".join(lines) if has_spaced_header else "".join(lines).replace(", ", "")
 
-    def rank(delimiter: str) -> tuple[int, int]:
+    def rank(delimiter: str) -> tuple[int, int, bool]:
         rows = [line.split(delimiter) for line in lines]
         known = (sum(is_header(clean(cell).strip('"')) for cell in row) for row in rows)
-        return max(known, default=0), sum(map(len, rows))
+        # If none of them counts, a comma is the worst choice, since it would split the text.
+        is_harmless = delimiter not in text and delimiter != ","
+        return max(known, default=0), text.count(delimiter), is_harmless
 
     return max(DELIMITERS, key=rank)
 

@@ -38,6 +38,7 @@ AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
 IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."
 NO_RECORD = (IS_TOTAL, IS_HEADER)
+HAS_FEWER_CELLS = "The row has fewer cells than the header. Add the missing ones."
 HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
 
 
@@ -115,7 +116,7 @@ class Table:
         if any(texts[len(self.columns) :]):
             return HAS_MORE_CELLS
         if any(self.columns[len(texts) :]):
-            return "The row has fewer cells than the header. Add the missing ones."
+            return HAS_FEWER_CELLS
         # `columns` has names such as "Telefon (2)", so the row's texts are numbered likewise before
         # they are compared. Checking the first cell beforehand only saves time.
         starts_like_header = texts[0] == self.columns[0]

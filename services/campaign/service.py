@@ -23,10 +23,12 @@ from services.campaign.hosting.entrypoints import HostingEntrypoints
 from services.campaign.hosting.led_activities.entrypoints import LeaderEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
+from services.campaign.uploads.entrypoints import UploadEntrypoints
 
 
 class CampaignService(
     AreaEntrypoints,
+    UploadEntrypoints,
     CampaignEntrypoints,
     ConsultationEntrypoints,
     ConversationEntrypoints,

@@ -35,7 +35,7 @@ from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.seeded_data import SeededData, samples_of
 from tests.contract.seeded_data.values import Body
-from tests.support import fork_server, process
+from tests.support import fork_server, process, table_uploads
 from tests.support.clear_text import PAGE, Fate, fate_in, reviewed_fields
 
 UNKNOWN_TOPIC = "a topic that is not on the party's list is dropped"
@@ -51,6 +51,8 @@ NOT_STORED = {
     "/metrics/targets goals.earlier.*": "it is only compared",
     "/access/connections/webhook earlier.*": "it is only compared",
     "/membership/members/call-notes* removed_interests": "it only selects what to remove",
+    "/campaign/uploads/table *": "it only says how to read the file",
+    "/campaign/uploads/* key": "only the uploader keeps it",
     "/campaign/conversations/void logged_by": "it only selects records",
     "/access/me/token unit": "it only selects a role",
     "/mail/*/preview *": "the text is only rendered",
@@ -74,7 +76,8 @@ MARKER_LETTERS = 10
 MARKER_DIGITS = 9
 """The end of a telephone or personal number, which stays when a prefix is added."""
 
-decrypt = cache(Cipher([process.DATA_KEY, *derive_webhook_keys([process.DATA_KEY])]).decrypt)
+KEYS = [process.DATA_KEY, *derive_webhook_keys([process.DATA_KEY]), table_uploads.KEY]
+decrypt = cache(Cipher(KEYS).decrypt)
 
 
 class Unproven(Exception):

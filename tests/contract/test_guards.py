@@ -85,6 +85,8 @@ EXCEPTIONS: dict[Guards, str] = {
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
         "preview_clear_up "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
+        # An uploaded file lasts an hour. What is imported from it is recorded.
+        "create_upload read_uploaded_table upload_file_part "
         # New reports of conversations and doors, and the monitor's periodic report.
         "log_conversation log_conversations log_phone_reports report_status "
         # An entry would tie the officer or the member to union work, a nomination or a proposal.

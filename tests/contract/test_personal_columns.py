@@ -69,7 +69,7 @@ THINGS = re.compile(
     r"|device|delivery|door|door_report|draw|edit|ending|enrolment|entry|event|import|link|original"
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|role|series"
     r"|departure_request"
-    r"|session|signup|first_signup|statement|task|template|wave|plan|about)_id"
+    r"|session|signup|first_signup|statement|task|template|upload|wave|plan|about)_id"
     r"|(completion|earlier_offer|save)_id"
     r"|id|corrects|topic_group"
 )

@@ -170,6 +170,7 @@ def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> Non
     expected["/membership/interest?c=d"] = "membership /interest?c=d"
     expected["/membership/joining?c=d"] = "membership /joining?c=d"
     expected["/membership/signatures?c=d"] = "membership /signatures?c=d"
+    expected["/campaign/uploads/0a-1/table?c=d"] = "campaign /uploads/0a-1/table?c=d"
     expected["/mailings/a?c=d"] = "access /mailings/a?c=d"
     with ExitStack() as stack:
         addresses = {name: stack.enter_context(serve(echo(name))) for name in SERVICES}

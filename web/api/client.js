@@ -48,21 +48,21 @@ async function buildApiUrl(template, options) {
  * @param {string} url
  * @param {AnyOptions} options
  */
-async function fetchResponse(method, url, { body, purpose, token, requestId }) {
+async function fetchResponse(method, url, { body, purpose, token, requestId, timeoutMs }) {
   /** @type {Record<string, string>} */
   const headers = {};
   if (purpose) headers["X-Purpose"] = purpose;
   if (requestId) headers["X-Request-Id"] = requestId;
   if (token) headers.Authorization = `Bearer ${typeof token === "string" ? token : await token()}`;
   const isAsPerson = token === undefined;
-  if (!isAsPerson) return request(url, body, headers, method);
+  if (!isAsPerson) return request(url, body, headers, method, timeoutMs);
   try {
-    return await requestAsPerson(url, body, headers, method);
+    return await requestAsPerson(url, body, headers, method, timeoutMs);
   } catch (error) {
     if (!hasErrorCode(error, "confirmation_needed")) throw error;
     const isConfirmed = await confirmIdentity();
     if (!isConfirmed) throw error;
-    return requestAsPerson(url, body, headers, method);
+    return requestAsPerson(url, body, headers, method, timeoutMs);
   }
 }
 

@@ -100,9 +100,9 @@ function abortAfter(ms) {
  * @param {unknown} [body]
  * @param {Record<string, string>} [headers]
  */
-export async function request(path, body, headers = {}, method = body ? "POST" : "GET") {
+export async function request(path, body, headers = {}, method = body ? "POST" : "GET", timeoutMs = TIMEOUT_MS) {
   const json = body ? JSON.stringify(await restoreDemoTexts(body), restoreField) : null;
-  return fetchOrFail(path, json, headers, { method });
+  return fetchOrFail(path, json, headers, { method }, timeoutMs);
 }
 
 /**
@@ -111,13 +111,13 @@ export async function request(path, body, headers = {}, method = body ? "POST" :
  * @param {Record<string, string>} headers
  * @param {RequestInit} options
  */
-async function fetchOrFail(path, json, headers, options) {
+async function fetchOrFail(path, json, headers, options, timeoutMs = TIMEOUT_MS) {
   const uploadMs = Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS);
   const response = await fetch(path, {
     ...options,
     headers: { "Content-Type": "application/json", ...headers },
     body: json,
-    signal: abortAfter(TIMEOUT_MS + uploadMs),
+    signal: abortAfter(timeoutMs + uploadMs),
     redirect: "error",
   }).catch(throwUnavailable);
   if (response.ok) return response;

@@ -134,9 +134,9 @@ export function useShareLinkToken(value) {
  * As `request`, with the person's token. It tries once more if the token ran out on the way.
  * @param {Parameters<typeof request>} parts
  */
-export async function requestAsPerson(...[path, body, headers, method]) {
+export async function requestAsPerson(...[path, body, headers, method, timeoutMs]) {
   /** @param {string} value */
-  const attempt = (value) => request(path, body, { Authorization: `Bearer ${value}`, ...headers }, method);
+  const attempt = (value) => request(path, body, { Authorization: `Bearer ${value}`, ...headers }, method, timeoutMs);
   const used = getToken();
   const value = await used;
   try {

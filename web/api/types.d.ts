@@ -25,6 +25,8 @@ export interface Extras {
   token?: string | (() => Promise<string>) | null;
   /** Requests with the same id can be followed together in the log. */
   requestId?: string;
+  /** How long to wait for a route that is known to be slow. */
+  timeoutMs?: number;
 }
 
 export type Options<M extends Method, P extends keyof Paths> = Values<Operation<M, P>> & Body<Operation<M, P>> & Extras;

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from datetime import timedelta
 from itertools import count
 from random import choices
@@ -25,11 +26,13 @@ from tests.contract.seeded_data.values import (
     letters_only,
 )
 from tests.support.process import DATA_KEY
+from tests.support.table_uploads import KEY, upload_file
 
 if TYPE_CHECKING:
     from tests.contract.seeded_data import SeededData
 
 ONLINE_TEXTS = {"share_texts": ["Vad tycker du?"], "arguments": ["Alla får svar."]}
+ADDRESS_LIST = "Adress\nÅgatan 4".encode()
 
 
 class CampaignFactory(Factory):
@@ -54,6 +57,10 @@ class CampaignFactory(Factory):
         self.calendar()
         self.area()
         self.visited = self.large_area()
+
+    def upload(self) -> str:
+        """Upload an address list, and return the upload's id."""
+        return upload_file(self.api.system, ADDRESS_LIST, self.seeded.home)
 
     def conversation(self) -> str:
         """Log a new conversation report."""
@@ -485,6 +492,7 @@ IN_PATHS: PathValues = {
     "word": lambda _: "mentor",
     "activity_id": lambda seeded: seeded.campaign.activity(),
     "area_id": lambda seeded: seeded.campaign.area(),
+    "upload_id": lambda seeded: seeded.campaign.upload(),
     "calendar_id": lambda seeded: seeded.campaign.calendar(),
     "campaign_id": lambda seeded: seeded.campaign.campaign(),
     "consultation_id": lambda seeded: seeded.campaign.consultation(),
@@ -698,6 +706,23 @@ EXAMPLES = {
     ),
     "campaign PUT /election-districts": Example(_election_districts, replay="harmless"),
     "campaign PUT /election-results": Example(_election_results, replay="harmless"),
+    "campaign POST /uploads": Example(
+        lambda seeded: {"id": str(uuid4()), "unit": seeded.home, "size": 100}, conflict={"size": 99}
+    ),
+    "campaign POST /uploads/{upload_id}/parts": Example(
+        lambda _: {"key": KEY, "offset": 0, "content": b64encode(ADDRESS_LIST).decode()},
+        replay="harmless",
+    ),
+    "campaign POST /uploads/{upload_id}/table": Example(
+        lambda _: {
+            "key": KEY,
+            "headers": ["Adress"],
+            "prefixes": ["Å"],
+            "sheet": "Adresser",
+            "encoding": "utf-8-sig",
+        },
+        replay="harmless",
+    ),
     "campaign PATCH /guides/{word}": Example(
         lambda _: {
             "title": {"sv": "Mentor", "en": "Mentor"},

@@ -5,7 +5,9 @@ from typing import Any
 
 from playwright.sync_api import Browser, Page, expect
 
+from infra.domain.file_parts import MAX_FILE_BYTES
 from tests.campaign.areas.shapes import square
+from tests.campaign.uploads.workbooks import workbook_with_old_list
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
@@ -88,6 +90,38 @@ def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded:
             check_accessibility(page)
         page.get_by_role("dialog").get_by_role("button", name="Läs in", exact=True).click()
         expect(cells).to_contain_text(["81 %", share])
+
+
+def test_address_file_shows_its_words_and_what_is_left_out(page: Page, embedded: System) -> None:
+    dialog = page.get_by_role("dialog")
+    addresses = dialog.get_by_label("Adresser, en per rad")
+    label = "Hämta listan från en fil"
+    sign_in(page, embedded, "programme_officer", "0860")
+    page.goto("/doors")
+    choose_more(page, "Läs in adresser")
+    choose_file(page, label, b"x" * (MAX_FILE_BYTES + 1))
+    expect(dialog.get_by_text("gränsen är 30 MB").first).to_be_visible()
+
+    content = "Namn;Adress;Antal lägenheter\rSiv Ek;Ängsvägen 2;12\rBo Ek;Kärrvägen 4;3\rSumma;;15"
+    page.route("**/campaign/uploads", lambda route: route.abort(), times=1)
+    choose_file(page, label, content.encode("mac_roman"))
+    click(dialog, "Skicka filen igen")
+    expect(addresses).to_have_value("Ängsvägen 2; 1; 12\nKärrvägen 4; 1; 3")
+    expect(dialog.get_by_text("rubriker läses inte in (rad 4)")).to_be_visible()
+    check_accessibility(page)
+
+    # The page sends the file again by itself once the service has deleted it.
+    gone = {"type": "not_found", "status": 404}
+    page.route("**/table", lambda route: route.fulfill(status=404, json=gone), times=1)
+    dialog.get_by_role("radio", name="€ngsvŠgen").click()
+    expect(addresses).to_have_value("€ngsvŠgen 2\nKŠrrvŠgen 4")
+
+    choose_file(page, label, workbook_with_old_list())
+    expect(addresses).to_have_value("Ängsvägen 4\nKärrvägen 6")
+    expect(dialog.get_by_text("Bladet ”Gammal” läses inte in.")).to_be_visible()
+    expect(dialog.get_by_text("bortfiltrerade rader läses inte in (rad 4)")).to_be_visible()
+    dialog.get_by_label("Blad", exact=True).select_option("Gammal")
+    expect(addresses).to_have_value("Gränden 1")
 
 
 def test_district_without_addresses_shows_outline_and_no_total(

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import "./browser.mjs";
+import { rowsOf } from "./tables.mjs";
 
 // lit-html needs these while it loads.
 Object.assign(document, { createTreeWalker: () => ({}), createComment: () => ({}) });
@@ -23,7 +24,7 @@ const address = (street, number, coordinates, tags = {}) => ({
 const street = (name, length) => Array.from({ length }, (_, index) => `${name} ${index + 1}; ?`);
 const refusal = (pattern) => (error) => pattern.test(error.fields.file);
 const readList = async (content, borders = [], remembered = []) =>
-  listAddresses(await openAddresses(new File([content], "file"), remembered), borders);
+  listAddresses(await openAddresses(new File([content], "file"), remembered, rowsOf(String(content))), borders);
 const readMap = (features, borders) => readList(JSON.stringify({ features }), borders);
 
 test("a column that numbers the rows is not read as house numbers", async () => {
@@ -98,7 +99,7 @@ test("unusable files of addresses are refused with the reason", async () => {
   await assert.rejects(readMap(country, WITH_HOLE), refusal(/^Ingen av filens adresser/));
   await assert.rejects(readMap(country, []), refusal(/för många på en gång/));
   await assert.rejects(readMap([{ properties: { name: "Byn" } }], []), refusal(/addr:street.*kolumner: name\./));
-  await assert.rejects(openAddresses({ size: 400e6 }, []), refusal(/större än 100 MB/));
+  await assert.rejects(openAddresses({ size: 400e6, slice: () => new Blob(["{"]) }, []), refusal(/större än 100 MB/));
 });
 
 test("a line's number of flats is read", () => {
@@ -152,21 +153,40 @@ test("tables of addresses are read by their headers", async () => {
   const list = "Ågatan 4B, Ryd lgh 1101\nÅgatan 4B, Ås";
   const leftOut = { streetless: 0, positionless: [], duplicates: 1, differing: ["Namn"] };
   assert.deepEqual(await readList(rows.join("\r\n")), { list, ...leftOut });
-  assert.equal((await readList('LON,NUMBER,STREET,CITY\n1.5,7,"Quay Road",Cork\n')).list, "Quay Road 7");
+  assert.equal((await readList("LON;NUMBER;STREET;CITY\n1.5;7;Quay Road;Cork")).list, "Quay Road 7");
 });
 
 test("lists without a header keep their lines", async () => {
-  for (const list of ["Ågatan 4, 6, 8\nÅgatan 10", "Ågatan 1; 2; 1 3\nÅgatan 2; ?\nÅgatan 3"])
-    assert.equal((await readList(list)).list, list);
+  for (const list of ["Ågatan 4, 6, 8\nÅgatan 10", "Ågatan 1; 2; 1 3\nÅgatan 2; ?\nÅgatan 3"]) {
+    const table = await openAddresses(new File([list], "file"), [], rowsOf(list, { hasHeader: false }));
+    assert.equal(listAddresses(table, []).list, list);
+  }
 });
 
-test("a semicolon in a cell does not split a comma-separated file", async () => {
-  const content = "Gata,Nr,Kommentar\nÅgatan,4,ring; knacka sedan\nÅgatan,6,";
-  assert.equal((await readList(content)).list, "Ågatan 4\nÅgatan 6");
+test("a number of flats is the whole building's doors, and not each floor's", async () => {
+  for (const [cells, line] of [
+    [";12", "Ågatan 4; 1; 12"],
+    ["3;12", "Ågatan 4; 3; 4"],
+    ["3;7", "Ågatan 4; 3; 3 2 2"],
+    ["3;1", "Ågatan 4; 3; 1 0 0"],
+    [";101", "Ågatan 4; 3; 34 34 33"],
+    ["3;?", "Ågatan 4; ?"],
+  ]) {
+    const { list } = await readList(`Adress;Våningar;Antal lägenheter\nÅgatan 4;${cells}`);
+    assert.equal(list, line);
+    assert.equal(readAddresses(list).length, 1);
+  }
+  const { list } = await readList("Adress;Antal lägenheter\nÅgatan 4;ca 12");
+  assert.throws(
+    () => readAddresses(list),
+    (error) => /^Rad 1/.test(error.fields.list),
+  );
 });
 
-test("a comma in a title does not split a semicolon-separated file", async () => {
-  assert.equal((await readList("Adresser, Lund\nGata;Nr\nÅgatan;4\nÅgatan;6")).list, "Ågatan 4\nÅgatan 6");
+test("GeoJSON that is not UTF-8 is refused, and not garbled", async () => {
+  const json = JSON.stringify({ features: [address("Ågatan", "1", [1, 1])] });
+  for (const content of [Buffer.from(json, "latin1"), Buffer.from(`\ufeff${json}`, "utf16le")])
+    await assert.rejects(readList(content), refusal(/inte i UTF-8/));
 });
 
 test("unknown headers are named, and read once they are remembered", async () => {

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { mock, test } from "node:test";
+import { test } from "node:test";
 import "./browser.mjs";
+import { rowsOf } from "./tables.mjs";
 
 // lit-html needs these while it loads.
 Object.assign(document, { createTreeWalker: () => ({}), createComment: () => ({}) });
@@ -19,13 +20,11 @@ const OURS = "13150101;Provby;S;300;1 000";
 
 const fixture = (name) => readFileSync(new URL(`../real_districts/${name}`, import.meta.url));
 const read = async (content, remembered = []) =>
-  readResults(await openResults(new File([content], "file"), remembered), HYLTE);
+  readResults(await openResults(rowsOf(content), HYLTE, remembered), HYLTE);
 const readRows = (...rows) => read([...LONG, ...rows].join("\n"));
 const refusal = (pattern) => (error) => pattern.test(error.fields.file);
 
-test("the election authority's files of 2022 and 2026 need no mapping", async () => {
-  for (const name of ["results-2022.xlsx", "results-2026.xlsx"])
-    assert.deepEqual(await read(fixture(name)), { results: [PROVBY], unplaced: 0, duplicates: 0 });
+test("the election authority's borders of 2026 need no mapping", async () => {
   const [{ code, name }] = readBorders(
     await openBorders(new File([fixture("borders-2026.geojson")], "file"), []),
     HYLTE,
@@ -51,12 +50,11 @@ test("refusals say what was expected and what was found", async () => {
     read("Valdistriktskod;Ort\n1;A"),
     refusal(/kolumn för: Namn .*kolumner: Valdistriktskod, Ort\./),
   );
-  await assert.rejects(read("%PDF\0"), refusal(/slutar på .xlsx eller .csv/));
 });
 
 test("remembered columns are read, and a percentage is not taken for a count", async () => {
   const content =
-    "Valet\t\nNr\tValdistriktsnamn\tRöstberättigade\tValdeltagande\tAvgivna\tSumma giltiga röster\tS\n13150101\tProvby\t1000\t81,0\t810\t800\t300";
+    "Nr;Valdistriktsnamn;Röstberättigade;Valdeltagande;Avgivna;Summa giltiga röster;S\n13150101;Provby;1000;81,0;810;800;300";
   const code = { header: "Nr", field: "code" };
   await assert.rejects(read(content, [code]), refusal(/kolumn för: Avgivna röster/));
   assert.deepEqual((await read(content, [code, { header: "Avgivna", field: "voted" }])).results, [PROVBY]);
@@ -81,11 +79,18 @@ test("the municipality's total is not read as a district", async () => {
   );
 });
 
-test("a large workbook lets the page be drawn while it is read", async () => {
-  const { zipSync, strToU8 } = await import("../../../web/lib/fflate/browser.js");
-  const sheet = strToU8("<row><c><v>1</v></c></row>".repeat(20_000));
-  const file = new File([zipSync({ "xl/worksheets/sheet1.xml": sheet })], "file");
-  const pauses = mock.method(globalThis, "setTimeout");
-  assert.equal((await openResults(file, [])).rows.length, 19_999);
-  assert.equal(pauses.mock.callCount(), 4);
+test("only the branch's rows are asked for, also where their codes have lost a zero", async () => {
+  const asked = [];
+  const fetchRows = (prefixes) => {
+    asked.push(prefixes);
+    return rowsOf(LONG.join("\n"))();
+  };
+  await openResults(fetchRows, HYLTE, []);
+  await openResults(fetchRows, { code: "0114" }, []);
+  assert.deepEqual(asked, [["1315"], ["0114", "114"]]);
+});
+
+test("a file of other municipalities is named as such", async () => {
+  const content = `${LONG[0]}\n01140101;Runby;Moderaterna;5;100`;
+  await assert.rejects(read(content), refusal(/inga valdistrikt i Hylte/));
 });

@@ -19,6 +19,8 @@ SHORT_LIVED = {
     "code": "for minutes, until a volunteer types it",
     "challenge": "for minutes, until a passkey answers it",
     "sign_in_code": "for minutes, until a member types it",
+    "upload": "for less than an hour, while an officer maps a file's columns",
+    "upload_piece": "as the upload",
     "sign_in": "while a browser is at the provider of single sign-on",
 }
 """The tables that may be empty in a stored backup, each with what it holds or for how long."""

@@ -14,6 +14,7 @@ ALWAYS = {
     "*.feed.position": "The handlers of different events run in any order.",
     "*.tree_version": "It is a random number, which only tells caches that the units changed.",
     "*.attempt": "A rate limit counts requests, also repeated ones.",
+    "campaign.upload*": "The page uploads a file when it is chosen, only to have it read.",
     "membership.access_log": "The page reads again after a failure, and each reading is logged.",
     "membership.unchecked_reading": "As the access log.",
     "membership.panel_draw.seed": "It is a random number, which serves as the request's id.",

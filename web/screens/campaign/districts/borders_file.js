@@ -1,10 +1,10 @@
 /** Reads a file of election districts, and picks out a branch's. */
 
 import { programme } from "../../../texts/programme.js";
-/** @import { Layout, Remembered, Table } from "../import/tables.js" */
+/** @import { Layout, Remembered, Table } from "../import/columns.js" */
 import { ValidationError } from "../../../ui/errors.js";
-import { cellReader, featureTable, listSome } from "../import/tables.js";
-import { readFeatures } from "../import/text_files.js";
+import { cellReader, featureTable, listSome } from "../import/columns.js";
+import { readFeatures } from "../import/geojson.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {{code: string, name: string}} Branch */

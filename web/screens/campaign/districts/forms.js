@@ -1,10 +1,11 @@
 /** The forms that read a file with the election districts' borders, and one with an election's results. */
 
 /** @import { Unit } from "../../../types.js" */
-/** @import { Table } from "../import/tables.js" */
+/** @import { Table } from "../import/columns.js" */
 import { put } from "../../../api/client.js";
 import { limits } from "../../../api/limits/campaign.js";
 import { ApiError } from "../../../api/requests.js";
+import { MAX_MEGABYTES, TABLE_FILES } from "../../../features/files/upload.js";
 import { programme } from "../../../texts/programme.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { openFormDialog } from "../../../ui/form.js";
@@ -57,15 +58,20 @@ function rethrowAsProjectionError(error) {
 
 /** @param {Unit} unit */
 export function openResultsForm(unit) {
-  const hint = t("districts.results_hint");
+  const hint = t("districts.results_hint", { limit: MAX_MEGABYTES });
   const fileOptions = {
-    accept: ".xlsx,.csv,.tsv,.txt",
+    accept: TABLE_FILES,
     hint,
     apiNames: ["results"],
     errorMessage: t("districts.bad_results"),
   };
   const read = (/** @type {Table} */ table) => readResults(table, unit);
-  const file = new MappedFile(unit.code, { name: "results", layout: RESULTS_LAYOUT, open: openResults, read });
+  const file = new MappedFile(unit.code, {
+    name: "results",
+    layout: RESULTS_LAYOUT,
+    open: (_, remembered, fetchRows) => openResults(fetchRows, unit, remembered),
+    read,
+  });
   const electionOptions = { hint: t("districts.election_hint") };
   return openFormDialog({
     title: t("districts.read_results"),

@@ -16,11 +16,10 @@
  * `electionSettings` is the installation's configuration, which lists the headers and categories that mean each figure.
  */
 
-/** @import { Layout, Remembered, Table } from "../import/tables.js" */
+/** @import { FetchRows, Layout, Remembered, Table } from "../import/columns.js" */
 /** @import { Branch } from "./borders_file.js" */
 import { ValidationError } from "../../../ui/errors.js";
-import { readSheets } from "../import/sheets.js";
-import { cellReader, findTable, isNamed, listSome } from "../import/tables.js";
+import { cellReader, isNamed, listSome, tableOfRows } from "../import/columns.js";
 import { t } from "../texts/index.js";
 import { BORDERS_LAYOUT, electionSettings, pickDistrictsOfBranch } from "./borders_file.js";
 
@@ -60,14 +59,16 @@ export const RESULTS_LAYOUT = {
 };
 
 /**
- * Finds the table in the file, and proposes a field for each of its columns.
+ * Fetches the branch's rows of the file, and proposes a field for each of its columns.
  *
- * @param {File} file
+ * @param {FetchRows} fetchRows
+ * @param {Branch} branch
  * @param {Remembered} earlierChoices The fields that the branch's officers chose for the columns of earlier files.
  */
-export async function openResults(file, earlierChoices) {
-  const sheets = await readSheets(file);
-  return findTable(sheets, RESULTS_LAYOUT, earlierChoices);
+export async function openResults(fetchRows, { code }, earlierChoices) {
+  // As a number, a district's code loses its leading zero.
+  const prefixes = /^0[1-9]/.test(code) ? [code, code.slice(1)] : [code];
+  return tableOfRows(await fetchRows(prefixes), RESULTS_LAYOUT, earlierChoices);
 }
 
 /**
@@ -155,12 +156,12 @@ function readRows(table, branch) {
   const requiredFields = ["code", "name", ...figuresInColumns];
   // `readCell` also reads the fields that are not required, and gives "" for a field that has no column.
   const readCell = cellReader(table, RESULTS_LAYOUT, requiredFields);
-  const categories = [...new Set(table.rows.map((cells) => readCell(cells, "category")))];
-  for (const figure of figuresInRows) checkHasCategory(categories, figure);
-
   const allRows = table.rows.map((cells) => ({ code: readCell(cells, "code"), name: readCell(cells, "name"), cells }));
   // The file can cover the whole country. The codes of a branch's districts begin with the branch's own code.
   const rowsOfBranch = pickDistrictsOfBranch(allRows, branch);
+  const categories = [...new Set(table.rows.map((cells) => readCell(cells, "category")))];
+  for (const figure of figuresInRows) checkHasCategory(categories, figure);
+
   return rowsOfBranch.map(({ code, name, cells }) => {
     /** @type {DistrictFigures["figures"]} */
     const figures = {};

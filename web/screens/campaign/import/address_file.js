@@ -4,17 +4,16 @@
  */
 
 /** @import { Borders } from "../../../canvass/outline.js" */
-/** @import { Layout, Remembered, Table } from "./tables.js" */
+/** @import { FetchRows, Layout, Remembered, Table } from "./columns.js" */
 import { boundsOfBorders } from "../../../canvass/outline.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 import { UNKNOWN } from "./address_list.js";
 import { HEADERS } from "./address_words.js";
-import { readSheets } from "./sheets.js";
-import { featureTable, findTable, tagsOf } from "./tables.js";
-import { readFeatures, readText } from "./text_files.js";
+import { featureTable, tableOfRows, tagsOf } from "./columns.js";
+import { isJson, readFeatures } from "./geojson.js";
 
-const MAX_MEGABYTES = 100;
+const MAX_GEOJSON_MEGABYTES = 100;
 
 /**
  * The fields that a column can hold, with the headers that suggest each.
@@ -41,22 +40,13 @@ export function mapSearchUrl(borders) {
  * Throws ValidationError if the file is too large or unreadable.
  * @param {File} file
  * @param {Remembered} remembered The fields that were chosen for the columns of earlier files.
+ * @param {FetchRows} fetchRows
  * @returns {Promise<Table>}
  */
-export async function openAddresses(file, remembered) {
-  if (file.size > MAX_MEGABYTES * 1e6)
-    throw new ValidationError({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
-  const isJson = /^\s*\{/.test(await readText(file.slice(0, 100)));
-  if (isJson) return openGeoJson(file, remembered);
-  const sheets = await readSheets(file);
-  const table = findTable(sheets, ADDRESS_LAYOUT, remembered);
-  const hasKnownHeader = table.columns.some(({ field }) => field);
-  if (hasKnownHeader) return unmapRowNumbers(table);
-  const rows = sheets[0].filter((row) => row.some(Boolean));
-  // A first row of several cells without any digit cannot be an address, so it is a header whose words we do not know.
-  // The officer then chooses the fields.
-  const hasUnknownHeader = rows[0].length > 1 && !/\d/.test(rows[0].join());
-  return hasUnknownHeader ? table : tableWithoutHeader(rows);
+export async function openAddresses(file, remembered, fetchRows) {
+  if (await isJson(file)) return openGeoJson(file, remembered);
+  const table = tableOfRows(await fetchRows(), ADDRESS_LAYOUT, remembered);
+  return table.lacksHeader ? guessColumns(table) : unmapRowNumbers(table);
 }
 
 /**
@@ -64,6 +54,8 @@ export async function openAddresses(file, remembered) {
  * @type {(file: File, remembered: Remembered) => Promise<Table>}
  */
 async function openGeoJson(file, remembered) {
+  if (file.size > MAX_GEOJSON_MEGABYTES * 1e6)
+    throw new ValidationError({ file: t("addresses.too_large", { limit: MAX_GEOJSON_MEGABYTES }) });
   const features = await readFeatures(file);
   const isOpenStreetMap = features.some((feature) => tagsOf(feature)["addr:housenumber"]);
   // OpenStreetMap has hundreds of other tags, and some name people.
@@ -73,18 +65,12 @@ async function openGeoJson(file, remembered) {
 
 /**
  * Guesses the columns. "Storgatan | 2" is a street and a number, and "Storgatan 2 | 3 | 2" an address, floors and doors.
- * @type {(rows: string[][]) => Table}
+ * @type {(table: Table) => Table}
  */
-function tableWithoutHeader(rows) {
-  const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
-  const isStreetAndNumber = rows.every((row) => row.length === 2 && row[1] !== UNKNOWN && !/\d/.test(row[0]));
+function guessColumns(table) {
+  const isStreetAndNumber = table.rows.every((row) => row.length === 2 && row[1] !== UNKNOWN && !/\d/.test(row[0]));
   const fields = isStreetAndNumber ? ["street", "number"] : ["street", "floors", "doors"];
-  const columns = Array.from({ length: width }, (_, index) => ({
-    name: t("columns.unnamed", { number: index + 1 }),
-    field: fields[index] ?? "",
-    examples: rows.slice(0, 3).map((row) => row[index] ?? ""),
-  }));
-  return { columns, rows, lacksHeader: true };
+  return { ...table, columns: table.columns.map((column, index) => ({ ...column, field: fields[index] ?? "" })) };
 }
 
 /**

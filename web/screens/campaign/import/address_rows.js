@@ -15,14 +15,15 @@
  */
 
 /** @import { Borders } from "../../../canvass/outline.js" */
-/** @import { Table } from "./tables.js" */
+/** @import { Table } from "./columns.js" */
 import { boundsOfBorders } from "../../../canvass/outline.js";
 import { ValidationError } from "../../../ui/errors.js";
+import { MAX_DOORS } from "../floors.js";
 import { t } from "../texts/index.js";
 import { ADDRESS_LAYOUT } from "./address_file.js";
 import { groupEntrances, removeSpaces, SINGLE_DOOR, writeLines } from "./address_lines.js";
 import { MAX_LINES, UNKNOWN, WITH_FLAT_NUMBER } from "./address_list.js";
-import { cellReader, tagsOf } from "./tables.js";
+import { cellReader, tagsOf } from "./columns.js";
 
 /**
  * @typedef {object} Address
@@ -145,8 +146,25 @@ function readStreetAndFlat(streetCell, flatCell) {
   return { street: streetCell, flat: flatCell.replace(/^(lgh\.?|flat) ?(?=\d{4}$)/i, "") };
 }
 
-/** @type {(floors: string, doors: string) => Address["doors"]} */
-function formatFloorsAndDoors(floors, doors) {
+/**
+ * Spreads a building's doors evenly over its floors, or over as few as can hold them. Seven on three floors are "3; 3 2 2".
+ * @type {(total: number, floors: number) => Address["doors"]}
+ */
+function spreadDoors(total, floors) {
+  const length = Math.max(floors, Math.ceil(total / MAX_DOORS));
+  if (total % length === 0) return `${length}; ${total / length}`;
+  const doorsByFloor = Array.from({ length }, (_, floor) => Math.ceil((total - floor) / length));
+  return `${length}; ${doorsByFloor.join(" ")}`;
+}
+
+/** @type {(floors: string, doors: string, total: string) => Address["doors"]} */
+function formatFloorsAndDoors(floors, doors, total) {
+  if (total === UNKNOWN && !doors) return UNKNOWN;
+  if (total && !doors) {
+    // Any other text stays in the line, so that the list is refused until the officer has corrected it.
+    if (!/^[1-9]\d{0,2}$/.test(total)) return `1; ${total}`;
+    return spreadDoors(Number(total), /^\d\d?$/.test(floors) ? Number(floors) : 1);
+  }
   if (floors === UNKNOWN) return UNKNOWN;
   return floors || doors ? `${floors || 1}; ${doors || 1}` : "";
 }
@@ -166,7 +184,7 @@ function readAddress(text, row) {
     number: removeSpaces(`${text("number")} ${text("letter")}`),
     flat,
     locality: { town: text("town"), village, other: text("other"), postcode: text("postcode") },
-    doors: formatFloorsAndDoors(text("floors"), text("doors")),
+    doors: formatFloorsAndDoors(text("floors"), text("doors"), text("total")),
     point: point.every(Number.isFinite) ? point : [],
     row,
   };

@@ -13,8 +13,9 @@ export const HEADERS = {
     port, trappa, trapphus, våning, district, building, block, entrance, stair, staircase, floor`,
   longitude: "longitud, longitude, lon, lng",
   latitude: "latitud, latitude, lat",
-  floors: "våningar, floors",
+  floors: "våningar, antal våningar, floors",
   doors: "dörrar, dörrar per våning, doors, doors per floor",
+  total: "antal lägenheter, antal lgh, lägenheter, antal hushåll, number of flats, flats, apartments, households",
 };
 
 /** An address with its number of doors, such as `Storgatan 6, 12 lgh`. */

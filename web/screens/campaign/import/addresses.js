@@ -28,6 +28,7 @@
 /** @import { FileContent } from "./address_rows.js" */
 /** @import { Reader } from "./mapped_file.js" */
 import { limits } from "../../../api/limits/campaign.js";
+import { MAX_MEGABYTES, TABLE_FILES } from "../../../features/files/upload.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -39,8 +40,8 @@ import { readAddresses } from "./address_list.js";
 import { listAddresses } from "./address_rows.js";
 import { fetchUnitAreas, importAddresses, separateKnown } from "./area_import.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
+import { listSome } from "./columns.js";
 import { MappedFile } from "./mapped_file.js";
-import { listSome } from "./tables.js";
 
 /**
  * Where the form is opened from.
@@ -271,8 +272,8 @@ class AddressForm {
     // With borders, the officer can get a file by exporting the addresses around them from OpenStreetMap.
     const hint = this.borders.length
       ? html`<a href=${mapSearchUrl(this.borders)} target="_blank" rel="noreferrer">${t("addresses.search")}</a> ${t("addresses.export")}`
-      : t("addresses.file_hint");
-    const accept = ".xlsx,.csv,.txt,.tsv,.json,.geojson";
+      : t("addresses.file_hint", { limit: MAX_MEGABYTES });
+    const accept = `${TABLE_FILES},.json,.geojson`;
     return this.file.render(fields, t("addresses.file"), { accept, isOptional: true, hint });
   }
 

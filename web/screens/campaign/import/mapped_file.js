@@ -2,25 +2,47 @@
 
 /** @import { Fields } from "../../../ui/fields.js" */
 /** @import { MutationResult } from "../../../ui/mutation.js" */
-/** @import { Layout, Remembered, Table } from "./tables.js" */
+/** @import { FetchRows, Layout, Remembered, Table } from "./columns.js" */
 import { get, put } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
+import { ApiError, ServiceUnavailableError } from "../../../api/requests.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
+import { renderEncodingChoice } from "../../../features/files/encodings.js";
+import { renderNotes } from "../../../features/files/notes.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { html, nothing } from "../../../ui/html.js";
+import { button } from "../../../ui/layout.js";
 import { secondStep } from "../../../ui/mutation.js";
 import { rerender } from "../../../ui/render.js";
 import { t } from "../texts/index.js";
+import { UploadedFile } from "./uploaded_file.js";
 
 /**
  * @template Content
  * @typedef {object} Reader
  * @property {"addresses" | "borders" | "results"} name
  * @property {Layout} layout
- * @property {(file: File, remembered: Remembered) => Promise<Table>} open
+ * @property {(file: File, remembered: Remembered, fetchRows: FetchRows) => Promise<Table>} open
  * @property {(table: Table) => Content} read Throws ValidationError if the table cannot be used as it is mapped.
  */
 
+/**
+ * One attempt to open the chosen file. The service detects the sheet and the encoding, unless the officer has `chosen` them.
+ * @typedef {object} Opening
+ * @property {UploadedFile} upload
+ * @property {Pick<Campaign["TableRequest"], "sheet" | "encoding">} chosen
+ * @property {Campaign["TableResponse"]} [found] What the service has read. GeoJSON is not sent to it.
+ * @property {boolean} [hasFailed] Whether a request has failed, which says nothing about the file.
+ */
+
+/** @type {Partial<Record<Campaign["TableProblem"]["kind"], string>>} */
+const PROBLEMS = {
+  damaged: t("import.problem.damaged"),
+  quotation_mark: t("import.problem.quotation_mark"),
+  encoding: t("columns.other_encoding"),
+  sheet: t("columns.choose_sheet"),
+  too_complex: t("columns.too_complex"),
+};
 const MAX_HEADER_LENGTH = limits.MappedColumn.header.maxLength;
 
 /** @template Content */
@@ -31,6 +53,8 @@ export class MappedFile {
    * The file that was chosen last, while it is opened and afterwards.
    * @type {Promise<Table> | null}
    */
+  #openedTable = null;
+  /** @type {Opening | null} */
   #opening = null;
   /**
    * The officer's own choices, by header.
@@ -58,17 +82,26 @@ export class MappedFile {
    * @param {Parameters<Fields["input"]>[2]} options
    */
   render(f, label, options) {
-    const input = f.input("file", label, { ...options, type: "file", onChange: () => this.#open(f) });
+    const onChange = () => {
+      const file = f.values.get("file");
+      return this.#open(f, file ? { upload: new UploadedFile(file, this.unit), chosen: {} } : null);
+    };
+    const input = f.input("file", label, { ...options, type: "file", onChange });
     const waiting = this.#isOpening
       ? html`<p class="ds-alert" data-color="info" role="status">${t("columns.opening")}</p>`
       : nothing;
-    return html`${input}${waiting}${this.#table ? this.#renderColumns(f, this.#table) : nothing}`;
+    return html`${input}${waiting}${this.#renderReading(f)}${this.#table ? this.#renderColumns(f, this.#table) : nothing}`;
   }
 
   /** Returns the content of the file, once it is open. Throws ValidationError if it is unusable. */
   async read() {
-    if (!this.#opening) throw new ValidationError({ file: t("columns.not_a_table") });
-    return this.reader.read(await this.#opening);
+    if (!this.#openedTable) throw new ValidationError({ file: t("columns.not_a_table") });
+    const isAskedEarly = this.#isOpening;
+    const table = await this.#openedTable;
+    // An officer who has pressed the button while the file was being read has not seen the notes.
+    const hasLostRows = this.#opening?.found?.notes.some((note) => note.startsWith("Not imported:"));
+    if (isAskedEarly && hasLostRows) throw new ValidationError({ file: t("columns.read_notes") });
+    return this.reader.read(table);
   }
 
   /**
@@ -84,6 +117,23 @@ export class MappedFile {
     const stillToDo = `${done.successMessage} ${t("columns.not_remembered")}`;
     const result = await secondStep(() => put("/membership/column-mappings", { body }), { done, stillToDo });
     return { ...done, ...result };
+  }
+
+  /**
+   * Shows how the service has read the file and what it has left out, and offers the other ways to read it.
+   * @param {Fields} f
+   */
+  #renderReading(f) {
+    if (!this.#opening) return nothing;
+    const { upload, chosen, found, hasFailed } = this.#opening;
+    const reopen = (/** @type {Opening["chosen"]} */ choice) => this.#open(f, { upload, chosen: choice, found });
+    if (hasFailed) return html`<div>${button(t("columns.send_again"), () => reopen(chosen))}</div>`;
+    if (!found) return nothing;
+    const sheets = found.sheets.map((name) => ({ value: name, label: name }));
+    if (!found.sheet && sheets.length) sheets.unshift({ value: "", label: "–" });
+    const sheetOptions = { value: found.sheet, onChange: () => reopen({ sheet: f.values.get("sheet") || null }) };
+    return html`${sheets.length > 1 ? f.select("sheet", t("import.sheet"), sheets, sheetOptions) : nothing}
+      ${renderNotes(found)}${renderEncodingChoice(found.readings, (encoding) => reopen({ encoding }))}`;
   }
 
   /**
@@ -104,10 +154,12 @@ export class MappedFile {
       ${renderColumnFields(f, columns, known, change)}</details>`;
   }
 
-  /** @param {Fields} f */
-  async #open(f) {
-    const file = f.values.get("file");
-    const opening = file ? this.#recall().then((remembered) => this.reader.open(file, remembered)) : null;
+  /**
+   * @param {Fields} f
+   * @param {Opening | null} opening
+   */
+  async #open(f, opening) {
+    this.#openedTable = opening && this.#openTable(opening);
     this.#opening = opening;
     this.#isOpening = Boolean(opening);
     this.#table = null;
@@ -116,15 +168,32 @@ export class MappedFile {
     f.errors.clear();
     rerender();
     // `#check` awaits the same promise below, and shows its error.
-    const table = await opening?.catch(() => null);
+    const table = await this.#openedTable?.catch(() => null);
     const hasChosenAnotherFile = opening !== this.#opening;
     if (!opening || hasChosenAnotherFile) return;
     this.#isOpening = false;
     this.#table = table ?? null;
     // The fields still hold what the officer chose for the previous file.
+    f.set("sheet", opening.found?.sheet ?? "");
     for (const [index, { field }] of table?.columns.entries() ?? []) f.set(`fields.${index}`, field ?? "");
     this.#needsMapping = Boolean(table?.lacksHeader && table.columns.length > 1);
     await this.#check(f);
+  }
+
+  /** @param {Opening} opening */
+  async #openTable(opening) {
+    const remembered = await this.#recall();
+    const knownHeaders = Object.values(this.reader.layout).flatMap(({ names }) => names);
+    const headers = [...knownHeaders, ...remembered.map(({ header }) => header)];
+    return this.reader.open(opening.upload.file, remembered, async (prefixes = []) => {
+      const found = await opening.upload.read({ headers, prefixes, ...opening.chosen }).catch((error) => {
+        opening.hasFailed = error instanceof ApiError || error instanceof ServiceUnavailableError;
+        throw opening.hasFailed ? new ValidationError({ file: t("columns.not_sent") }) : error;
+      });
+      opening.found = found;
+      if (found.problem) throw new ValidationError({ file: PROBLEMS[found.problem.kind] ?? t("columns.not_a_table") });
+      return found;
+    });
   }
 
   /** Returns the unit's earlier choices of columns, or none if the request fails, since a file can be read without them. */

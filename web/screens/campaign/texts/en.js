@@ -20,7 +20,7 @@ export default {
   "addresses.export":
     "Choose Export and GeoJSON there, then choose the file here. Only addresses within the border are read. © OpenStreetMap contributors.",
   "addresses.file": "Take the list from a file",
-  "addresses.file_hint": "An Excel, CSV or text file, or GeoJSON such as OpenStreetMap's.",
+  "addresses.file_hint": "An Excel, CSV or text file of at most {limit} MB, or GeoJSON such as OpenStreetMap's.",
   "addresses.known": {
     one: "{count} address was in an area already, and was left out.",
     other: "{count} addresses were in areas already, and were left out.",
@@ -180,6 +180,7 @@ export default {
     "Import the election's results to see the turnout and get a suggestion. You can also choose a district at once.",
   "districts.none_here":
     "The file has no election districts in {name}. Their codes begin with {code}, but the file has codes such as {found}. Download the file for your county or the whole country.",
+  "districts.not_utf8": "The GeoJSON file is not in UTF-8. Use the file as it was published, or save it as UTF-8.",
   "districts.not_geojson":
     "The file is not GeoJSON. Unpack the zip file, and choose the file that ends in .json or .geojson.",
   "districts.other_election":
@@ -200,7 +201,7 @@ export default {
   "districts.replaces":
     "The file replaces the districts. If it has other districts, the election results are deleted too. Your areas are kept.",
   "districts.results_hint":
-    "The Excel or CSV file with final results by election district, of the same election as the borders.",
+    "The Excel or CSV file with final results by election district, of the same election as the borders. At most {limit} MB.",
   "districts.results_read": {
     one: "The results of {count} district were imported.",
     other: "The results of {count} districts were imported.",
@@ -399,6 +400,13 @@ export default {
     other: "{count} rows repeat others, and were taken as duplicates.",
   },
   "columns.opening": "Reading the file. A whole country's file can take half a minute.",
+  "columns.choose_sheet": "The file has only hidden sheets. Choose the one to read.",
+  "columns.not_sent": "The file could not be sent, or Samtal is busy with other files. Try again in a moment.",
+  "columns.other_encoding": "The file's letters cannot be read. Save it as .xlsx.",
+  "columns.read_notes": "Some rows are left out. Read the note below, and press the button again if that is right.",
+  "columns.send_again": "Send the file again",
+  "columns.too_complex": "The file is too large to open. Save only the rows that you need, and choose that file.",
+  "columns.total": "Doors in the whole building",
   "columns.unnamed": "Column {number}",
   "columns.code": "Code",
   "columns.name": "Name",

@@ -19,7 +19,8 @@ export default {
   "addresses.export":
     "Välj Export och GeoJSON där, och välj sedan filen här. Bara adresser innanför gränsen läses in. © OpenStreetMaps bidragsgivare.",
   "addresses.file": "Hämta listan från en fil",
-  "addresses.file_hint": "En Excel-, CSV- eller textfil, eller GeoJSON från till exempel OpenStreetMap.",
+  "addresses.file_hint":
+    "En Excel-, CSV- eller textfil på högst {limit} MB, eller GeoJSON från till exempel OpenStreetMap.",
   "addresses.known": {
     one: "{count} adress fanns redan i ett område och togs inte med.",
     other: "{count} adresser fanns redan i områden och togs inte med.",
@@ -173,6 +174,7 @@ export default {
     "Läs in valresultatet, så ser du valdeltagandet och får ett förslag. Du kan också välja ett distrikt direkt.",
   "districts.none_here":
     "Filen har inga valdistrikt i {name}. Deras koder börjar med {code}, men filen har koder som {found}. Hämta filen för ert län eller för hela landet.",
+  "districts.not_utf8": "GeoJSON-filen är inte i UTF-8. Använd filen som den publicerades, eller spara den som UTF-8.",
   "districts.not_geojson":
     "Filen är inte GeoJSON. Packa upp zip-filen, och välj filen som slutar på .json eller .geojson.",
   "districts.other_election":
@@ -192,7 +194,7 @@ export default {
   "districts.replaces":
     "Filen ersätter distrikten. Har den andra distrikt försvinner valresultatet också. Era områden finns kvar.",
   "districts.results_hint":
-    "Excel- eller CSV-filen med slutligt resultat per valdistrikt, från samma val som gränserna.",
+    "Excel- eller CSV-filen med slutligt resultat per valdistrikt, från samma val som gränserna. Högst {limit} MB.",
   "districts.results_read": {
     one: "Resultatet för {count} distrikt är inläst.",
     other: "Resultatet för {count} distrikt är inläst.",
@@ -390,6 +392,14 @@ export default {
     other: "{count} rader upprepar andra och räknades som dubbletter.",
   },
   "columns.opening": "Läser filen. En fil för hela landet kan ta en halv minut.",
+  "columns.choose_sheet": "Filen har bara dolda blad. Välj vilket som ska läsas.",
+  "columns.not_sent":
+    "Filen gick inte att skicka, eller så är Samtal upptaget med andra filer. Försök igen om en stund.",
+  "columns.other_encoding": "Filens bokstäver går inte att läsa. Spara den som .xlsx.",
+  "columns.read_notes": "Några rader läses inte in. Läs meddelandet nedan, och tryck på knappen igen om det stämmer.",
+  "columns.send_again": "Skicka filen igen",
+  "columns.too_complex": "Filen är för stor att öppna. Spara bara de rader som behövs, och välj den filen.",
+  "columns.total": "Dörrar i hela huset",
   "columns.unnamed": "Kolumn {number}",
   "columns.code": "Kod",
   "columns.name": "Namn",

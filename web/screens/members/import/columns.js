@@ -7,6 +7,7 @@ import { limits } from "../../../api/limits/membership.js";
 import { newId } from "../../../api/requests.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
 import { renderEncodingChoice } from "../../../features/files/encodings.js";
+import { renderNotes } from "../../../features/files/notes.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { Form, openFormDialog } from "../../../ui/form.js";
@@ -16,7 +17,6 @@ import { runMutation } from "../../../ui/mutation.js";
 import { createStaticResource, renderResource } from "../../../ui/resource.js";
 import { t } from "../texts/index.js";
 import { fieldName, importPathOption, renderCancelButton } from "./imports.js";
-import { renderTranslated } from "./sentences.js";
 
 /** @typedef {Membership["ImportTableResponse"]} FileTable */
 
@@ -121,14 +121,10 @@ export function createColumnsStep(upload, showImport) {
       const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
       const change = () => openFormDialog({ title: label, ...layoutFormOptions(upload, table, showImport) });
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
-      // Leave out the service's English note about the sheet, because `sheet` says the same in the user's language.
-      const others = table.notes.filter((note) => note !== `Sheet “${table.sheet}” is read.`);
-      const notes = html`<ul class="ds-alert import-notes" data-color="info">
-        ${others.map((note) => html`<li>${renderTranslated(note)}</li>`)}</ul>`;
       return card(
         { title: t("import.columns"), actions: button(label, change) },
         html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>
-          ${others.length ? notes : nothing}${renderEncodings(upload, table, showImport)}${form.render()}`,
+          ${renderNotes(table)}${renderEncodings(upload, table, showImport)}${form.render()}`,
       );
     });
 }

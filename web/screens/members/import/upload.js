@@ -5,8 +5,8 @@
 import { download, getAll, getBlob, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { IS_DEMO } from "../../../api/session.js";
+import { checkSize, MAX_MEGABYTES, sendInParts, TABLE_FILES } from "../../../features/files/upload.js";
 import { formatInstant, formatNumber } from "../../../texts/formats.js";
-import { ValidationError } from "../../../ui/errors.js";
 import { Form } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button, card, emptyState, tag } from "../../../ui/layout.js";
@@ -18,8 +18,6 @@ import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 import { importPathOption, renderProgressBar } from "./imports.js";
 
-const MEGABYTE = 1_000_000;
-const MAX_MEGABYTES = 30;
 const SAMPLE = "/membership/imports/sample.csv";
 const COLOURS = /** @type {const} */ ({
   uploading: "neutral",
@@ -34,27 +32,6 @@ const COLOURS = /** @type {const} */ ({
 });
 
 /**
- * @param {Blob} blob
- * @returns {Promise<string>}
- */
-const readBase64 = (blob) =>
-  new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(String(reader.result).split(",")[1] ?? "");
-    reader.onerror = () => reject(new ValidationError({ file: t("import.unreadable") }));
-    reader.readAsDataURL(blob);
-  });
-
-/** @param {File} file */
-function checkSize({ size }) {
-  if (!size) throw new ValidationError({ file: t("import.problem.empty") });
-  if (size > MAX_MEGABYTES * MEGABYTE)
-    throw new ValidationError({
-      file: t("import.too_large", { size: Math.ceil(size / MEGABYTE), limit: MAX_MEGABYTES }),
-    });
-}
-
-/**
  * Uploads the file in parts, and leads to its import.
  * @param {File} file
  * @param {Pick<Membership["ImportRequest"], "id" | "unit" | "is_fees_only">} target
@@ -64,11 +41,10 @@ async function uploadFile(file, target, onProgress) {
   checkSize(file);
   const body = { ...target, name: file.name.slice(-limits.ImportRequest.name.maxLength), size: file.size };
   const upload = await post("/membership/imports", { body });
-  for (let offset = 0; offset < file.size; offset += upload.part_bytes) {
-    onProgress(offset / file.size);
-    const content = await readBase64(file.slice(offset, offset + upload.part_bytes));
-    await post("/membership/imports/{import_id}/parts", { ...importPathOption(upload), body: { offset, content } });
-  }
+  await sendInParts(file, upload.part_bytes, (part) => {
+    onProgress(part.offset / file.size);
+    return post("/membership/imports/{import_id}/parts", { ...importPathOption(upload), body: part });
+  });
   return { successMessage: "", goTo: buildUrl("/members/import", { id: upload.id }) };
 }
 
@@ -86,7 +62,7 @@ function uploadForm(target) {
   };
   const options = {
     type: "file",
-    accept: ".csv,.txt,.tsv,.xlsx,.xls,.ods",
+    accept: TABLE_FILES,
     hint: t("import.file_hint", { limit: MAX_MEGABYTES }),
     apiNames: ["name", "size", "content"],
   };

@@ -1,6 +1,5 @@
-/** Finds the table in a file, and proposes a field for each of its columns. */
+/** Proposes a field for each column of a table, and reads its cells by field. */
 
-/** @import { Sheet } from "./sheets.js" */
 import { ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
 
@@ -24,11 +23,19 @@ import { t } from "../texts/index.js";
  * @typedef {{name: string, field: string, examples: string[]}} Column
  */
 /**
+ * Rows of trimmed cells.
+ * @typedef {string[][]} Rows
+ */
+/**
+ * Has the service read the chosen file. With `prefixes`, it leaves out the rows in which no cell begins with one of them.
+ * The `columns` are all empty if the file has no header.
+ * @typedef {(prefixes?: string[]) => Promise<{columns: string[], rows: Rows}>} FetchRows
+ */
+/**
  * GeoJSON has a feature for each row.
- * @typedef {{columns: Column[], rows: Sheet, features?: any[], lacksHeader?: boolean}} Table
+ * @typedef {{columns: Column[], rows: Rows, features?: any[], lacksHeader?: boolean}} Table
  */
 
-const ROWS_SEARCHED_FOR_HEADER = 20;
 const MAX_EXAMPLES = 5;
 const MAX_LISTED = 25;
 
@@ -53,7 +60,7 @@ export function listSome(values) {
 }
 
 /**
- * @param {Sheet} rows
+ * @param {Rows} rows
  * @param {number} index
  */
 function examplesOf(rows, index) {
@@ -68,12 +75,12 @@ function examplesOf(rows, index) {
 /**
  * Proposes each column's field from the unit's earlier answers, or else from its header, if most of its values fit.
  * @param {string[]} headers
- * @param {Sheet} rows
+ * @param {Rows} rows
  * @param {Layout} layout
  * @param {Remembered} remembered
  * @returns {Column[]}
  */
-export function proposeColumns(headers, rows, layout, remembered) {
+function proposeColumns(headers, rows, layout, remembered) {
   const columns = headers.map((name, index) => ({ name, field: "", examples: examplesOf(rows, index) }));
   const known = Object.entries(layout).flatMap(([field, { names }]) => names.map((header) => ({ header, field })));
   const undecided = new Set(columns);
@@ -99,28 +106,15 @@ export function proposeColumns(headers, rows, layout, remembered) {
 }
 
 /**
- * Returns the table below the row that has the most known headers, or else below the first of the widest rows.
- * @param {Sheet[]} sheets
+ * Returns the table of the rows that the service has read.
+ * @param {Awaited<ReturnType<FetchRows>>} found
  * @param {Layout} layout
  * @param {Remembered} remembered
  * @returns {Table}
  */
-export function findTable(sheets, layout, remembered) {
-  const names = Object.values(layout).flatMap((field) => field.names);
-  const isKnown = isNamed([...names, ...remembered.map(({ header }) => header)]);
-  const candidates = sheets.flatMap((sheet) =>
-    sheet.slice(0, ROWS_SEARCHED_FOR_HEADER).map((row, index) => {
-      const filled = row.filter(Boolean);
-      // A known header such as "Turnout" can also be a cell in a row of data, so a row with numbers counts as having none.
-      const hasNumbers = filled.some((cell) => /^\d+$/.test(cell));
-      const knownCount = hasNumbers ? 0 : filled.filter(isKnown).length;
-      return { sheet, index, knownCount, width: filled.length };
-    }),
-  );
-  const [{ sheet, index }] = candidates.sort((a, b) => b.knownCount - a.knownCount || b.width - a.width);
-  const rows = sheet.slice(index + 1).filter((row) => row.some(Boolean));
-  const headers = sheet[index].map((name, position) => name || t("columns.unnamed", { number: position + 1 }));
-  return { columns: proposeColumns(headers, rows, layout, remembered), rows };
+export function tableOfRows({ columns, rows }, layout, remembered) {
+  const headers = columns.map((name, index) => name || t("columns.unnamed", { number: index + 1 }));
+  return { columns: proposeColumns(headers, rows, layout, remembered), rows, lacksHeader: !columns.some(Boolean) };
 }
 
 /**

@@ -14,11 +14,14 @@
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
 import { sendWrite } from "./attempts.js";
+import { restoreField, translateField } from "./built_in_texts.js";
 import { restoreDemoTexts } from "./demo.js";
-import { hasErrorCode, parseJsonBody, readAll, request, throwUnavailable } from "./requests.js";
+import { hasErrorCode, parseJsonBody, request, throwUnavailable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
+
+const PAGE_SIZE = 500;
 
 let confirmIdentity = async () => false;
 
@@ -113,12 +116,15 @@ function startOrJoinRead(url, options) {
 async function fetchJson(method, url, options) {
   if (method !== "GET") {
     // A read that follows a write must not join a read from before it.
-    return parseJsonBody(await fetchResponse(method, url, options).finally(() => shareableReads.clear()));
+    return parseJsonBody(
+      await fetchResponse(method, url, options).finally(() => shareableReads.clear()),
+      translateField,
+    );
   }
   const pending = startOrJoinRead(url, options);
   unansweredReads.add(pending);
   const response = await pending.finally(() => unansweredReads.delete(pending));
-  return parseJsonBody(response.clone());
+  return parseJsonBody(response.clone(), translateField);
 }
 
 /** @type {(method: string) => (template: string, options: any) => Promise<any>} */
@@ -128,7 +134,7 @@ const read = (method) => async (template, options) => fetchJson(method, await bu
 const write = (method) => async (template, options) => {
   const url = await buildApiUrl(template, options);
   // A copy, so that a repetition is unchanged whatever happens to the screen's objects meanwhile.
-  const body = options.body && JSON.parse(JSON.stringify(options.body));
+  const body = options.body && JSON.parse(JSON.stringify(options.body, restoreField));
   return sendWrite({ method, url, body, send: () => fetchJson(method, url, { ...options, body }) });
 };
 
@@ -147,6 +153,24 @@ export const put = write("PUT");
 export const patch = write("PATCH");
 /** @type {Call<"delete">} */
 export const remove = write("DELETE");
+
+/**
+ * Fetches every page of a list, and returns the first page with the `items` of all of them.
+ * A page's `next` is the cursor of the following page, if there is one.
+ * @param {string} path
+ * @param {(url: string) => Promise<any>} fetchPage
+ */
+export async function readAll(path, fetchPage) {
+  const separator = path.includes("?") ? "&" : "?";
+  const firstUrl = `${path}${separator}limit=${PAGE_SIZE}`;
+  const list = await fetchPage(firstUrl);
+  while (list.next) {
+    const page = await fetchPage(`${firstUrl}&cursor=${encodeURIComponent(list.next)}`);
+    list.items.push(...page.items);
+    list.next = page.next;
+  }
+  return list;
+}
 
 /**
  * Returns the items of all pages of a list. For a list that can have thousands, use `createPagedResource`.

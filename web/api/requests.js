@@ -2,11 +2,6 @@
  * The lowest layer of the API client: untyped JSON requests to the services, and the errors that they throw. Most
  * screens use the typed `client.js`, which builds on it. The volunteer's page must stay small, so it uses this module
  * directly, and therefore the access token of a volunteer's phone is kept here too.
- *
- * The programme is the organisation's configuration: its languages, roles and so on. It also has built-in texts, such as
- * the titles of the standard activity templates, which the services store in the programme's first language. This module
- * translates them in every response, and back in every request, so that saving a form leaves them as they were.
- * `demo.js` does the same for the demo's invented data.
  */
 
 /** @import { ErrorCode } from "./types.js" */
@@ -17,8 +12,7 @@ import { restoreDemoTexts, translateDemoTexts } from "./demo.js";
 const TIMEOUT_MS = 15_000;
 /** A large body gets the time that a slow uplink needs. */
 const UPLOAD_BYTES_PER_MS = 50;
-const PAGE_SIZE = 500;
-const STORED_LANGUAGE = programme.languages[0];
+export const STORED_LANGUAGE = programme.languages[0];
 
 /**
  * The body of a service's refusal, a "problem document" (RFC 9457).
@@ -101,7 +95,7 @@ function abortAfter(ms) {
  * @param {Record<string, string>} [headers]
  */
 export async function request(path, body, headers = {}, method = body ? "POST" : "GET", timeoutMs = TIMEOUT_MS) {
-  const json = body ? JSON.stringify(await restoreDemoTexts(body), restoreField) : null;
+  const json = body ? JSON.stringify(await restoreDemoTexts(body)) : null;
   return fetchOrFail(path, json, headers, { method }, timeoutMs);
 }
 
@@ -137,27 +131,6 @@ export function throwUnavailable() {
   throw new ServiceUnavailableError();
 }
 
-/** The fields that can hold a built-in text. */
-const BUILT_IN_FIELD = /^(title|description|purpose)$/;
-
-/**
- * Translates a built-in text. Any other text, such as one that somebody has edited, stays as it is.
- *
- * `programme.built_in` lists each text as templates by language, such as `{ sv: "Plan {year}", en: "Plan for {year}" }`.
- * The placeholder stands for a year, which may be followed by a unit's name. So that template translates both
- * "Plan 2026" and "Plan 2026, Skåne".
- * @param {string} text
- * @param {string} fromLanguage
- * @param {string} toLanguage
- */
-function translateBuiltIn(text, fromLanguage, toLanguage) {
-  const yearAndUnit = text.match(/\d{4}(, .+$)?/)?.[0] ?? "";
-  /** @param {string | undefined} template */
-  const fillYear = (template) => template?.replace("{year}", yearAndUnit);
-  const matchingTemplates = programme.built_in?.find((templates) => fillYear(templates[fromLanguage]) === text);
-  return fillYear(matchingTemplates?.[toLanguage]) ?? text;
-}
-
 /**
  * Returns the words "The party", or whatever the programme calls its highest level, in a language.
  * The organisation is a tree of units, and its root unit may have these words as its name. Unlike a proper name such
@@ -181,40 +154,22 @@ function canHoldRootName(object, key) {
 }
 
 /**
- * The reviver for `JSON.parse`, which translates built-in texts and the root unit's generic name.
+ * A reviver for `JSON.parse`, which translates the root unit's generic name.
  * @this {Record<string, unknown>} The object that has the field.
  * @param {string} key
  * @param {unknown} value
  */
-function translateField(key, value) {
-  const translate = (/** @type {string} */ text) => translateBuiltIn(text, STORED_LANGUAGE, language);
-  // A member's course session names its prerequisites by their titles.
-  if (key === "required" && this.course_id && Array.isArray(value)) return value.map(translate);
-  if (!value || typeof value !== "string") return value;
-  const isCourseInvitation = key === "subject" && this.kind === "course";
-  if (BUILT_IN_FIELD.test(key) || isCourseInvitation) return translate(value);
-  if (value === STORED_ROOT_NAME && canHoldRootName(this, key)) return genericRootName(language);
-  return value;
+export function translateRootName(key, value) {
+  return value === STORED_ROOT_NAME && canHoldRootName(this, key) ? genericRootName(language) : value;
 }
 
 /**
- * The replacer for `JSON.stringify`, which translates built-in texts back.
- * @param {string} key
- * @param {unknown} value
- */
-function restoreField(key, value) {
-  if (typeof value !== "string" || !BUILT_IN_FIELD.test(key)) return value;
-  return translateBuiltIn(value, language, STORED_LANGUAGE);
-}
-
-/**
- * Parses a JSON response, and translates its built-in texts unless they are already in the user's language.
+ * Parses a JSON response. The reviver runs only if the user's language is not the stored one.
  * @param {Response} response
  * @returns {Promise<any>}
  */
-export function parseJsonBody(response) {
-  const reviver = language === STORED_LANGUAGE ? undefined : translateField;
-  const parsed = response.text().then((text) => JSON.parse(text, reviver));
+export function parseJsonBody(response, reviver = translateRootName) {
+  const parsed = response.text().then((text) => JSON.parse(text, language === STORED_LANGUAGE ? undefined : reviver));
   return parsed.then(translateDemoTexts, throwUnavailable);
 }
 
@@ -223,24 +178,6 @@ export function parseJsonBody(response) {
  * @param {Parameters<typeof request>} parts
  */
 export const send = async (...parts) => parseJsonBody(await request(...parts));
-
-/**
- * Fetches every page of a list, and returns the first page with the `items` of all of them.
- * A page's `next` is the cursor of the following page, if there is one.
- * @param {string} path
- * @param {(url: string) => Promise<any>} fetchPage
- */
-export async function readAll(path, fetchPage = send) {
-  const separator = path.includes("?") ? "&" : "?";
-  const firstUrl = `${path}${separator}limit=${PAGE_SIZE}`;
-  const list = await fetchPage(firstUrl);
-  while (list.next) {
-    const page = await fetchPage(`${firstUrl}&cursor=${encodeURIComponent(list.next)}`);
-    list.items.push(...page.items);
-    list.next = page.next;
-  }
-  return list;
-}
 
 /**
  * Whether the error is a refusal with one of the codes.

@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { newId, randomId, readAll, renewToken, ServiceUnavailableError, send } from "../../../web/api/requests.js";
+import { newId, randomId, renewToken, ServiceUnavailableError, send } from "../../../web/api/requests.js";
 
 const respondWith = (context, body, options) =>
   context.mock.method(globalThis, "fetch", async () => new Response(JSON.stringify(body), options));
@@ -33,6 +33,8 @@ test("parallel renewals share one request", async (context) => {
 });
 
 test("readAll follows cursors", async () => {
+  globalThis.addEventListener = () => {};
+  const { readAll } = await import("../../../web/api/client.js");
   const pages = {
     "/a?unit=SE&limit=500": { items: [1], next: "x&y" },
     "/a?unit=SE&limit=500&cursor=x%26y": { items: [2], next: null },

@@ -163,7 +163,7 @@ def _check_leading_zeros(programme: Programme) -> Iterator[Fault]:
     """Find the codes that a spreadsheet has taken for numbers, and so turned from 0114 into 114.
 
     They are shorter than the level's other codes of digits, or than those in the map. Codes that
-    count from 1 are the organisation's own, and differ in length by nature.
+    count from 1, or stay under 1000, are the organisation's own, and differ in length by nature.
     """
     for level in programme.levels:
         units = [unit for unit in programme.units if unit.kind == level and not unit.merged_into]
@@ -172,7 +172,8 @@ def _check_leading_zeros(programme: Programme) -> Iterator[Fault]:
             continue
         mapped = _codes_in_map(programme) if level == "branch" else []
         length = max(len(code) for code in (*codes, *mapped) if code.isdecimal())
-        if short := [code for code in codes if len(code) < length]:
+        short = [code for code in codes if len(code) < length]
+        if short and (length > len("999") or short[0].zfill(length) in mapped):
             message = (
                 f"Seems to have lost a leading zero, as happens in a spreadsheet. Write "
                 f"{short[0].zfill(length)}, and give every {level}'s code {length} digits "

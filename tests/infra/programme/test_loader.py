@@ -131,7 +131,13 @@ def test_map_shows_that_every_code_has_lost_its_zero(folder: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    "rows", [("1,", "2,", "10,"), ("0114,", "1280,", "north,"), ("114,0114", "0114,", "1280,")]
+    "rows",
+    [
+        ("1,", "2,", "1000,"),
+        ("10,", "20,", "100,"),
+        ("0114,", "1280,", "north,"),
+        ("114,0114", "0114,", "1280,"),
+    ],
 )
 def test_counted_whole_and_merged_codes_have_lost_no_zero(
     folder: Path, rows: tuple[str, ...]

@@ -103,7 +103,7 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
 
 
 def _once_per_phone(
-    sessions: Select[*tuple[Any, ...]], revoked_at: ColumnElement[datetime | None]
+    sessions: Select[*tuple[Any, ...]], revoked_at: ColumnElement[datetime]
 ) -> Select[*tuple[Any, ...]]:
     """Keep the session that gives each phone access the longest, and add the phone's last use."""
     order = (

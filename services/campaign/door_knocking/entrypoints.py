@@ -20,7 +20,11 @@ from infra.database.paging import Page
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http, timer
-from infra.service.token_revocations import check_phone_token, revoke_phone_tokens
+from infra.service.token_revocations import (
+    check_phone_token,
+    is_phone_token_revoked,
+    revoke_phone_tokens,
+)
 from infra.transport.http import MAX_BODY, batch
 from infra.transport.http.batch import Batch, BatchItems
 from infra.validation.schema import EmptyRequest, from_attributes
@@ -193,7 +197,10 @@ class DoorKnockingEntrypoints(Service):
             lambda part: queue.store_part(part.valid, len(part.items)),
             self.event_wait,
         )
-        return queue.add_details(response)
+        # A revoked token is not refused, because a page that is closing could not send again.
+        with self.database.read_only() as session:
+            is_revoked = is_phone_token_revoked(session, self.caller)
+        return queue.add_details(response, needs_new_token=is_revoked)
 
     def _wait_for_events(self, problem: Problem) -> bool:
         """Return whether to retry a refused item. Raises Unavailable if events are still late."""

@@ -32,7 +32,6 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import ARENAS
 from infra.security.caller import Caller
-from infra.service.token_revocations import is_phone_token_revoked
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import ChoiceField, IsoDateTime, StrictInt, UnitCode
 from infra.validation.schema import UNSET, not_none
@@ -183,7 +182,9 @@ class PhoneQueue:
             self._store_item(report, details[index]) for index, report in valid_by_index.items()
         ]
 
-    def add_details(self, response: BatchResponse) -> PhoneReportsResponse:
+    def add_details(
+        self, response: BatchResponse, *, needs_new_token: bool
+    ) -> PhoneReportsResponse:
         """Return the response with each stored item's details, and with what officers have done."""
         results = [
             PhoneReportResult(**vars(result), **details)
@@ -192,11 +193,9 @@ class PhoneQueue:
         with self._database.read_only() as session:
             voided = list_voided_days(session, self._caller.subject)
             ended = list_ended_assignments(session, self._caller.subject)
-            # The token is not refused, because a page that is closing could not send again.
-            is_revoked = is_phone_token_revoked(session, self._caller)
         fields = {**vars(response), "results": results}
         return PhoneReportsResponse(
-            **fields, ended_assignments=ended, voided=voided, needs_new_token=is_revoked
+            **fields, ended_assignments=ended, voided=voided, needs_new_token=needs_new_token
         )
 
     def _store_item(self, report: PhoneReport, details: dict[str, Any]) -> CreateResult[_Effect]:

@@ -30,7 +30,15 @@ COUNT = re.compile(
     r"|-?[1-9][0-9]{0,2}(?P<mark>[ ,.'’])[0-9]{3}(?:(?P=mark)[0-9]{3}){0,4})"
     r"(?:(?!(?P=mark))[.,]00?)?"
 )
-NUMBER_FIELDS = ("personal_number", "member_number", "recruited_by", "phone", "unit")
+NUMBER_FIELDS = {
+    **dict.fromkeys(("personal_number", "phone", "unit", "postal_code"), ""),
+    **dict.fromkeys(("member_number", "recruited_by"), "."),
+    "house_number": " ,.",
+}
+"""The fields that a spreadsheet takes for numbers, with the marks that can be part of a value.
+
+Other marks separate thousands. A member number can be `12.345`, and two houses `101,103`.
+"""
 
 ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 
@@ -61,7 +69,9 @@ def restore(field: str, text: str) -> str:
         return text
     if ISO_DAY.fullmatch(text):
         raise ValueError("The cell has a date. Enter the value again, as text.")
-    text = plain_number(text)
+    number = COUNT.fullmatch(text)
+    if number and number["mark"] not in set(NUMBER_FIELDS[field]):
+        text = _digits_of(number)
     if field == "phone":
         return _restore_phone(text)
     if field == "personal_number":
@@ -82,7 +92,11 @@ def whole_number(text: str) -> int:
     """
     if not (match := COUNT.fullmatch(text)):
         raise ValueError("Not a whole number.")
-    return int(re.sub("[^-0-9]", "", match["digits"]))
+    return int(_digits_of(match))
+
+
+def _digits_of(count: re.Match[str]) -> str:
+    return re.sub("[^-0-9]", "", count["digits"])
 
 
 def restore_unit_code(text: str) -> str:

@@ -5,10 +5,11 @@ from typing import Any
 from marshmallow import Schema, fields
 
 from infra.tables.cells import whole_number
-from infra.validation.fields import IsoDate, StrictBool, StrictInt
+from infra.validation.fields import ChoiceField, IsoDate, StrictBool, StrictInt
 from infra.validation.partial_dates import PartialDay
 
 TYPES = {
+    ChoiceField: "choice",
     StrictInt: "integer",
     StrictBool: "boolean",
     IsoDate: "date",
@@ -45,4 +46,5 @@ def convert(text: str, field_type: str) -> Any:
         return BOOLEANS[text.lower()]
     if field_type == "array":
         return [part.strip() for part in text.split("|") if part.strip()]
-    return text
+    # A spreadsheet or a phone begins a typed word with a capital, which no choice has.
+    return text.lower() if field_type == "choice" else text

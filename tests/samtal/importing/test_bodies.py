@@ -28,6 +28,11 @@ def test_numbers_and_lists_are_converted() -> None:
     }
 
 
+def test_choice_is_read_in_any_case_and_other_text_keeps_its_capitals() -> None:
+    body = build_body(CONVERSATION, {"arena": "Door", "workplace": "SSAB"}, Days([], {}))
+    assert body == {"arena": "door", "workplace": "SSAB"}
+
+
 @pytest.mark.parametrize(
     ("text", "message"),
     [("tolv", "Not a whole number."), ("", "Is empty. Write the number, or remove the row.")],

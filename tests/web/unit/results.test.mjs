@@ -33,11 +33,11 @@ test("the election authority's borders of 2026 need no mapping", async () => {
   assert.equal(name, PROVBY.name);
 });
 
-test("repeated rows and votes outside districts are counted", async () => {
+test("repeated rows and votes outside districts are counted, and the latter are named", async () => {
   const others = ["13150101;Provby;Moderaterna;500;1 000", "131500;Uppsamlingsdistrikt;Valdeltagande;25;"];
   assert.deepEqual(await readRows(OURS, OURS, ...others, others[1]), {
     results: [PROVBY],
-    unplaced: 25,
+    unplaced: { count: 25, names: "Uppsamlingsdistrikt" },
     duplicates: 1,
   });
 });

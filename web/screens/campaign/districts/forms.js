@@ -84,7 +84,7 @@ export function openResultsForm(unit) {
       const { results, unplaced, duplicates } = await file.read();
       const body = { unit: unit.code, election: values.text("election"), results };
       await put("/campaign/election-results", { body }).catch(rethrowAsFileError);
-      const unplacedNote = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
+      const unplacedNote = unplaced.count ? ` ${t("districts.unplaced", unplaced)}` : "";
       const duplicatesNote = duplicates ? ` ${t("columns.duplicates", { count: duplicates })}` : "";
       const successMessage = t("districts.results_read", { count: results.length }) + unplacedNote + duplicatesNote;
       return file.remember({ successMessage });

@@ -72,11 +72,11 @@ export async function openResults(fetchRows, { code }, earlierChoices) {
 }
 
 /**
- * Returns the `results` of the branch's districts, and two numbers to tell the officer: the `unplaced` votes, and the
- * `duplicates` among the rows. Throws ValidationError if a figure is missing, is no number, or has two values.
+ * Returns the `results` of the branch's districts, and two things to tell the officer: the `unplaced` votes, and the
+ * number of `duplicates` among the rows. Throws ValidationError if a figure is missing, is no number, or has two values.
  *
  * Late postal votes are counted under a code of their own, which has no eligible voters. Such a code is no district, so
- * its votes are only summed, as `unplaced`.
+ * its votes are only summed, as `unplaced`. A district whose cell is empty by mistake looks the same, so they are named.
  *
  * @param {Table} table
  * @param {Branch} branch
@@ -90,7 +90,10 @@ export function readResults(table, branch) {
   const results = mergeByDistrict(districtRows).map(toResult);
   return {
     results: results.filter((result) => !isTotal(result, results)),
-    unplaced: unplacedRows.reduce((sum, { figures }) => sum + (figures.voted ?? 0), 0),
+    unplaced: {
+      count: unplacedRows.reduce((sum, { figures }) => sum + (figures.voted ?? 0), 0),
+      names: listSome(unplacedRows.map(({ code, name }) => name || code)),
+    },
     // Other parties' votes are not read, so their rows all look alike. Only rows with our own votes can tell a duplicate.
     duplicates: repeated.filter(({ figures }) => "party" in figures).length,
   };

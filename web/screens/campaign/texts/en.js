@@ -210,7 +210,8 @@ export default {
   "districts.source": "Source: {source}",
   "districts.suggested": "Suggested",
   "districts.suggestion": "About {count} possible votes",
-  "districts.unplaced": "{count} votes belong to no district, so the turnout shown is a little too low.",
+  "districts.unplaced":
+    "{count} votes belong to no district, so the turnout shown is a little too low. The file gives no eligible voters for: {names}.",
   "districts.without_addresses": "Make an area without addresses",
   "districts.too_large": "The file is larger than {limit} MB. Download the file for your county.",
 

@@ -203,7 +203,8 @@ export default {
   "districts.source": "Källa: {source}",
   "districts.suggested": "Förslag",
   "districts.suggestion": "Omkring {count} möjliga röster",
-  "districts.unplaced": "{count} röster hör inte till något distrikt, så valdeltagandet blir något för lågt.",
+  "districts.unplaced":
+    "{count} röster hör inte till något distrikt, så valdeltagandet blir något för lågt. Filen anger inga röstberättigade för: {names}.",
   "districts.without_addresses": "Gör ett område utan adresser",
   "districts.too_large": "Filen är större än {limit} MB. Hämta filen för ert län.",
 

@@ -72,6 +72,7 @@ test("addresses within the border are listed by street and number", async () => 
     list: lines.join("\n"),
     streetless: 1,
     positionless: [],
+    numberless: [],
     duplicates: 1,
     differing: [],
   });
@@ -151,9 +152,15 @@ test("tables of addresses are read by their headers", async () => {
     "Al;Ås;Ågatan;4;B;",
   ];
   const list = "Ågatan 4B, Ryd lgh 1101\nÅgatan 4B, Ås";
-  const leftOut = { streetless: 0, positionless: [], duplicates: 1, differing: ["Namn"] };
+  const leftOut = { streetless: 0, positionless: [], numberless: [], duplicates: 1, differing: ["Namn"] };
   assert.deepEqual(await readList(rows.join("\r\n")), { list, ...leftOut });
   assert.equal((await readList("LON;NUMBER;STREET;CITY\n1.5;7;Quay Road;Cork")).list, "Quay Road 7");
+});
+
+test("addresses whose house number is missing are named", async () => {
+  const rows = ["Gata;Nummer;Våningar;Dörrar", "Ågatan;4;3;2", "Storgatan;#N/A;3;2", "Byvägen;;1;2"];
+  const { numberless } = await readList(rows.join("\r\n"));
+  assert.deepEqual(numberless, ["Storgatan #N/A", "Byvägen"]);
 });
 
 test("lists without a header keep their lines", async () => {

@@ -44,6 +44,7 @@ const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
  * @property {string} list The text of the address list.
  * @property {number} streetless How many addresses were left out because they have no street.
  * @property {string[]} positionless The addresses that were left out because nothing shows that they lie within the borders.
+ * @property {string[]} numberless The addresses that have doors but no house number, perhaps because its cell is spoilt.
  * @property {number} duplicates How many were left out because they repeat another.
  * @property {string[]} differing The unused columns in which those duplicates differ, so that they may be separate homes.
  */
@@ -71,9 +72,22 @@ export function listAddresses(table, borders) {
     list: lines.join("\n"),
     streetless: inside.length - usable.length,
     positionless: isLimitedByBorders ? listPositionless(all, inside) : [],
+    numberless: listNumberless(usable),
     duplicates: usable.length - lines.length,
     differing: findDifferingColumns(table, rowsByEntrance),
   };
+}
+
+/** @param {Address} address */
+const labelOf = ({ street, number }) => `${street} ${number}`.trim();
+
+/**
+ * An address without doors is not named here, because the form asks about it anyway.
+ * @param {Address[]} addresses
+ */
+function listNumberless(addresses) {
+  const labels = addresses.filter(({ doors }) => doors).map(labelOf);
+  return [...new Set(labels)].filter((label) => !/\d/.test(label));
 }
 
 /**
@@ -82,7 +96,6 @@ export function listAddresses(table, borders) {
  * @param {Address[]} inside
  */
 function listPositionless(all, inside) {
-  const labelOf = (/** @type {Address} */ { street, number }) => `${street} ${number}`.trim();
   const listed = new Set(inside.map(labelOf));
   const labels = all.filter(({ street, point }) => street && !point.length).map(labelOf);
   return [...new Set(labels)].filter((label) => !listed.has(label));

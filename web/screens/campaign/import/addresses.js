@@ -129,6 +129,15 @@ function renderPositionlessAlert(addresses) {
 }
 
 /**
+ * @param {string[]} addresses Those that are in the list without a house number.
+ */
+function renderNumberlessAlert(addresses) {
+  if (!addresses.length) return nothing;
+  const text = t("addresses.numberless", { examples: listSome(addresses) });
+  return html`<p class="ds-alert" data-color="warning">${text}</p>`;
+}
+
+/**
  * @param {number} count How many addresses were left out for repeating another.
  * @param {string[]} differingColumns The file's unused columns in which the repeated rows differ.
  */
@@ -183,7 +192,7 @@ class AddressForm {
    *
    * @type {Omit<FileContent, "list">}
    */
-  leftOutOfFile = { streetless: 0, positionless: [], duplicates: 0, differing: [] };
+  leftOutOfFile = { streetless: 0, positionless: [], numberless: [], duplicates: 0, differing: [] };
   /**
    * The areas that the unit has already, once they have loaded.
    *
@@ -245,13 +254,14 @@ class AddressForm {
   /** @param {Fields} fields */
   render(fields) {
     const addresses = parseListOrEmpty(fields.values);
-    const { streetless, positionless, duplicates, differing } = this.leftOutOfFile;
+    const { streetless, positionless, numberless, duplicates, differing } = this.leftOutOfFile;
     return html`
       ${this.renderNameField(fields)}
       ${this.renderFileField(fields)}
       ${fields.textarea("list", t("addresses.list"), { rows: 7, hint: renderListHint() })}
       ${renderStreetlessAlert(streetless)}
       ${renderPositionlessAlert(positionless)}
+      ${renderNumberlessAlert(numberless)}
       ${renderDuplicatesAlert(duplicates + countRepeatedFlats(addresses), differing)}
       ${this.renderDoubtfulQuestion(fields, addresses)}
       ${this.renderAreaOptions(fields, addresses)}

@@ -47,6 +47,7 @@ export default {
   "addresses.none": "Write at least one address.",
   "addresses.none_inside":
     "None of the file's addresses ({count}) lies within the border. Get a file for the right place, with longitude and latitude, or type the addresses.",
+  "addresses.numberless": "The file gives no house number for: {examples}. Add it in the list, if there is one.",
   "addresses.positionless": {
     one: "{count} address in the file has no position, and is not in the list. Add it if it lies within the border: {examples}",
     other:

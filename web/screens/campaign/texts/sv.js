@@ -46,6 +46,7 @@ export default {
   "addresses.none": "Skriv minst en adress.",
   "addresses.none_inside":
     "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, med longitud och latitud, eller skriv adresserna.",
+  "addresses.numberless": "Filen anger inget husnummer för: {examples}. Skriv in det i listan, om det finns något.",
   "addresses.positionless": {
     one: "{count} adress i filen saknar position och står inte i listan. Lägg till den om den ligger innanför gränsen: {examples}",
     other:

@@ -3,6 +3,8 @@
 The routes and their scopes are read from the OpenAPI documents.
 """
 
+import re
+
 from infra.config import SERVICES
 from infra.localisation.texts import ADDRESSES
 from infra.security.scopes import INCLUDED_SCOPES, SCOPES
@@ -188,6 +190,10 @@ def test_token_for_another_unit_is_refused(seeded: SeededData, api: Api) -> None
             assert is_out_of_reach(op, send(api.token(str(op.scope), unit))), f"{op} from {unit}"
 
 
+def without_time_of_reading(text: str) -> str:
+    return re.sub(r'"as_of":"[^"]*T[^"]*"', "", text)
+
+
 @BOTH_TRANSPORTS
 def test_unit_parameter_defaults_to_the_unit_in_the_token(seeded: SeededData, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
@@ -201,7 +207,8 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(seeded: SeededData, ap
             implicit = api.send(op, query=query, token=token)
             explicit = api.send(op, query={**query, "unit": seeded.home}, token=token)
             assert implicit.status_code == 200, f"{op}: {implicit.text}"
-            assert implicit.text == explicit.text, str(op)
+            expected = without_time_of_reading(explicit.text)
+            assert without_time_of_reading(implicit.text) == expected, str(op)
 
 
 @BOTH_TRANSPORTS

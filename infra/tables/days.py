@@ -105,6 +105,8 @@ class Days:
         try:
             day = self.parse(text, years_ahead=1)
         except (ValueError, OverflowError):
+            if ISO_DAY.fullmatch(text):
+                raise ValueError("There is no such day.") from None
             raise ValueError("Not a day. Write it as YYYY-MM-DD.") from None
         if day.precision != "day":
             raise ValueError(f"Only the {day.precision} is given. Write the day as YYYY-MM-DD.")

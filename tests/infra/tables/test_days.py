@@ -39,7 +39,7 @@ def test_unclear_order_must_be_chosen_where_it_matters() -> None:
     [
         ("2024", "Only the year"),
         ("mars 2024", "Only the month"),
-        ("2024-02-30", "Not a day"),
+        ("2024-02-30", "no such day"),
         ("i går", "Not a day"),
         ("24-03-01", "do not show the order"),
         ("240301", "do not show the order"),

@@ -83,14 +83,12 @@ def test_rejected_rows_cannot_be_written_over_input_file(
     assert Path(file).read_bytes() == before
 
 
-def test_unknown_column_is_refused_before_any_row_is_imported(
-    running: ServiceProcess, tmp_path: Path
-) -> None:
+def test_unknown_column_is_named_and_left_out(running: ServiceProcess, tmp_path: Path) -> None:
     path = tmp_path / "conversations.csv"
     path.write_text(f"id,unit,arena,held_on,name\n{uuid4()},0115,door,2026-03-01,Åsa\n")
-    result = operate(running, "import", "conversations", str(path), ok=False)
-    assert "columns that are not known: name" in result.stderr
-    assert count(running, "0115") == 0
+    result = operate(running, "import", "conversations", str(path))
+    assert "Columns without a field are not imported: “name”." in result.stdout
+    assert "1 created" in result.stdout
 
 
 def test_members_without_id_are_matched_by_personal_number(

@@ -18,6 +18,7 @@ from tests.support.process import ServiceProcess, eventually
 
 ROWS = 200
 NOTE = "x" * 9000
+NAME = "Åsa Märta\r\nÖberg Söderström"
 """Makes the register so large that it is uploaded in two parts."""
 
 
@@ -35,7 +36,7 @@ def register(folder: Path, unit: str, rows: int) -> Path:
     path = folder / "members.csv"
     lines = ["unit;joined_on;source;name;personal_number;note"]
     lines += [
-        f'{unit};{2023 + n % 2}-03-04;import;"Åsa\r\nÖberg {n % 40}";{personal_number(n)};{NOTE}'
+        f'{unit};{2023 + n % 2}-03-04;import;"{NAME} {n % 40}";{personal_number(n)};{NOTE}'
         for n in range(rows)
     ]
     path.write_text("\r\n".join(lines), encoding="cp1252", newline="")

@@ -63,6 +63,12 @@ PROBLEM = {
             "description": "The messages for each wrong field.",
             "additionalProperties": {"type": "array", "items": {"type": "string"}},
         },
+        "member_id": {
+            "type": "string",
+            "format": "uuid",
+            "description": "With `person_registered`, the member who is the same person. "
+            "Only a caller with the scope `membership:personal` gets it.",
+        },
         "parts": {
             "type": "object",
             "description": "For each refused text, why it was refused, and the part at fault. "
@@ -183,6 +189,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
             **dict.fromkeys(success_statuses, done),
             "4XX": {"description": "Refused", "content": problem},
             "503": {**UNAVAILABLE, "content": problem},
+            "5XX": {"description": "Failed", "content": problem},
         },
         "security": [{"token": []}] if route.scope is not None else [],
     }

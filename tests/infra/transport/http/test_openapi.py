@@ -94,3 +94,19 @@ def test_stable_responses_admit_new_values_and_fields(service: str) -> None:
         operation["responses"] for path in document["paths"].values() for operation in path.values()
     ]
     assert list(closed_parts(responses, dict(document["components"]["schemas"]))) == []
+
+
+@EACH_SERVICE
+def test_every_operation_declares_problem_for_server_errors(service: str) -> None:
+    document = openapi.document(service_class(service))
+    for path in document["paths"].values():
+        for operation in path.values():
+            content = operation["responses"]["5XX"]["content"]
+            assert content["application/problem+json"]["schema"]["$ref"].endswith("/Problem")
+
+
+def test_problem_declares_member_id_of_duplicate() -> None:
+    document = openapi.document(service_class("membership"), stable=True)
+    problem = document["components"]["schemas"]["Problem"]
+    assert problem["properties"]["member_id"]["format"] == "uuid"
+    assert "member_id" not in problem["required"]

@@ -1,25 +1,28 @@
-"""Runs the queries of docs/warehouse.md on the feeds, and compares them with the goal board."""
+"""Runs the program and the queries of docs/warehouse.md, and compares them with the goal board."""
 
-import json
+import os
 import re
-from collections.abc import Iterator
-from contextlib import closing
+import shlex
+import subprocess
+import sys
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import duckdb
 import pytest
 
-from infra.config import SERVICES
 from infra.localisation import clock
 from tests.conftest import System
-from tests.support import fork_server
-from tests.support.process import PROJECT, SHARED
+from tests.samtal.backup import installation
+from tests.support.process import PROJECT
 
 pytestmark = pytest.mark.slow
 
 GUIDE = (PROJECT / "docs/warehouse.md").read_text("utf-8")
 VIEW, *QUERIES = re.findall(r"```sql\n(.*?)```", GUIDE, re.DOTALL)
+[PROGRAM] = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
+[CONNECTION_COMMAND] = re.findall(r"^samtal (connection add .*) > ", GUIDE, re.MULTILINE)
 LAST_YEAR = clock.today().year - 1
 YEAR_BEFORE = LAST_YEAR - 1
 MALMO = "1280"
@@ -28,8 +31,6 @@ STOCKHOLM = "0180"
 ASSOCIATION = "1280-hamnen"
 """Moves from Malmö to Lund on 1 June of last year."""
 UNITS = (ASSOCIATION, MALMO, LUND, STOCKHOLM, "skane", "stockholms-arbetarekommun", "SE")
-ERASED_IDS = {"member_id": None, "into_id": None, "prospect_id": None}
-"""The guide says that the queries also work after an erasure has removed these fields."""
 
 Counts = dict[tuple[str, int], int]
 """A goal's values by unit and year, without those that are zero."""
@@ -115,19 +116,22 @@ def record_merges(system: System) -> None:
     change(system, namesake, "merge/void")
 
 
-def record_conversations(system: System) -> None:
-    def report(unit: str, held_on: str, count: int, path: str = "/conversations") -> str:
-        body = {"id": str(uuid4()), "unit": unit, "arena": "door", "held_on": held_on}
-        post(system, "campaign", path, **body, count=count)
-        return f"/conversations/{body['id']}"
+def report(
+    system: System, unit: str, held_on: str, count: int, path: str = "/conversations"
+) -> str:
+    body = {"id": str(uuid4()), "unit": unit, "arena": "door", "held_on": held_on}
+    post(system, "campaign", path, **body, count=count)
+    return f"/conversations/{body['id']}"
 
-    report(ASSOCIATION, f"{LAST_YEAR}-05-31", 1)
-    report(ASSOCIATION, last_year(6), 2)
-    report("skane", last_year(6), 4)
-    voided = report(MALMO, last_year(6), 8)
+
+def record_conversations(system: System) -> None:
+    report(system, ASSOCIATION, f"{LAST_YEAR}-05-31", 1)
+    report(system, ASSOCIATION, last_year(6), 2)
+    report(system, "skane", last_year(6), 4)
+    voided = report(system, MALMO, last_year(6), 8)
     post(system, "campaign", f"{voided}/void")
-    corrected = report(LUND, f"{YEAR_BEFORE}-06-01", 16)
-    report(STOCKHOLM, last_year(6), 32, f"{corrected}/correct")
+    corrected = report(system, LUND, f"{YEAR_BEFORE}-06-01", 16)
+    report(system, STOCKHOLM, last_year(6), 32, f"{corrected}/correct")
 
 
 def record_courses(system: System) -> None:
@@ -147,49 +151,33 @@ def record_courses(system: System) -> None:
     complete(ASSOCIATION, second, last_year(7))
 
 
-@pytest.fixture(scope="module")
-def party(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
+class Warehouse:
+    """The guide's program, with the connection that the guide's command creates."""
+
+    def __init__(self, samtal: installation.Installation, folder: Path) -> None:
+        printed = samtal.samtal(*shlex.split(CONNECTION_COMMAND))
+        self.settings = dict(re.findall(r"^(\w+)=(.*)$", printed, re.MULTILINE))
+        self.settings["SAMTAL_URL"] = f"http://127.0.0.1:{samtal.ports['access']}"
+        self.folder = folder
+
+    def load(self) -> None:
+        env = os.environ | self.settings
+        subprocess.run([sys.executable, "-c", PROGRAM], cwd=self.folder, env=env, check=True)
+
+    def rows(self, query: str) -> list[Any]:
+        with duckdb.connect(self.folder / "warehouse.duckdb") as database:
+            database.execute(VIEW)
+            return database.sql(query).fetchall()
+
+    def count(self, goal: str) -> Counts:
+        [query] = [query for query in QUERIES if f" AS {goal}\n" in query]
+        return {(unit, year): value for unit, year, value in self.rows(query) if value}
+
+
+@pytest.fixture
+def samtal(tmp_path: Path) -> installation.Installation:
     """An installation of its own, so that the party's totals are known."""
-    with closing(fork_server.start(SERVICES, tmp_path_factory.mktemp("party"), SHARED)) as running:
-        system = System(dict.fromkeys(SERVICES, running), "embedded")
-        move_association(system)
-        system.settle()
-        record_joins(system)
-        record_rejoins(system)
-        record_merges(system)
-        record_conversations(system)
-        record_courses(system)
-        system.settle()
-        yield system
-
-
-def read_feed(system: System, service: str) -> Iterator[Any]:
-    """Yield the events that the guide's program asks for, page by page as that program does."""
-    listed = re.findall(rf'"{service}": ((?:"[\w,]+"\s*)+),', GUIDE)[0]
-    names = re.sub(r'["\s]', "", listed)
-    page: dict[str, Any] = {"next": 0, "has_more": True}
-    while page["has_more"]:
-        path = f"/events?names={names}&after={page['next']}&limit=100"
-        page = system.call("GET", service, path).json()
-        yield from page["items"]
-
-
-def count_in_warehouse(system: System, goal: str) -> Counts:
-    [query] = [query for query in QUERIES if f" AS {goal}\n" in query]
-    events = [
-        {"type": event["type"], "data": event["data"] | ERASED_IDS}
-        for service in ("membership", "campaign", "training")
-        for event in read_feed(system, service)
-    ]
-    with duckdb.connect() as database:
-        database.execute(
-            """CREATE TABLE event AS SELECT value->>'type' AS type, value->'data' AS data
-            FROM json_each(?)""",
-            [json.dumps(events)],
-        )
-        database.execute(VIEW)
-        rows = database.sql(query).fetchall()
-    return {(unit, year): value for unit, year, value in rows if value}
+    return installation.Installation(tmp_path / "var", {})
 
 
 def count_on_goal_board(system: System, goal: str) -> Counts:
@@ -202,11 +190,52 @@ def count_on_goal_board(system: System, goal: str) -> Counts:
     return counts
 
 
-@pytest.mark.parametrize(
-    ("goal", "party_total"),
-    [("members_recruited", 9), ("conversations", 39), ("courses_completed", 2)],
-)
-def test_published_query_equals_goal_board(party: System, goal: str, party_total: int) -> None:
-    counts = count_in_warehouse(party, goal)
-    assert counts == count_on_goal_board(party, goal)
-    assert counts["SE", LAST_YEAR] == party_total
+def test_published_queries_equal_goal_board(samtal, tmp_path):
+    party_totals = {"members_recruited": 9, "conversations": 39, "courses_completed": 2}
+    with samtal.running() as party:
+        warehouse = Warehouse(samtal, tmp_path)
+        warehouse.load()
+        move_association(party)
+        party.settle()
+        record_joins(party)
+        record_rejoins(party)
+        record_merges(party)
+        record_conversations(party)
+        record_courses(party)
+        party.settle()
+        warehouse.load()
+
+        for goal, total in party_totals.items():
+            counts = warehouse.count(goal)
+            assert counts == count_on_goal_board(party, goal)
+            assert counts["SE", LAST_YEAR] == total
+    assert warehouse.rows("SELECT sum(count) FROM conversation") == [(39,)]
+
+
+def test_warehouse_drops_what_a_restore_lost_and_whoever_was_erased(samtal, tmp_path):
+    backup = tmp_path / "earlier.backup"
+    with samtal.running() as party:
+        warehouse = Warehouse(samtal, tmp_path)
+        move_association(party)
+        erased = join_and_leave(party, MALMO, last_year(2))
+        report(party, MALMO, last_year(6), 1)
+        party.settle()
+        samtal.samtal("backup", backup)
+        report(party, MALMO, last_year(6), 2)
+        party.settle()
+        warehouse.load()
+        assert warehouse.count("conversations")["SE", LAST_YEAR] == 3
+
+    samtal.samtal("restore", backup, "--replace")
+    with samtal.running() as party:
+        # This event takes the position of the lost one.
+        report(party, MALMO, last_year(6), 4)
+        change(party, erased, "erase")
+        party.settle()
+        warehouse.load()
+
+        assert warehouse.count("conversations")["SE", LAST_YEAR] == 5
+        for goal in ("conversations", "members_recruited"):
+            assert warehouse.count(goal) == count_on_goal_board(party, goal)
+    for table in ("event", "member", "conversation"):
+        assert erased not in str(warehouse.rows(f"SELECT {table}::TEXT FROM {table}"))

@@ -126,20 +126,25 @@ class CorrectionRequest(ConversationRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ExportQuery(DaysQuery, UnitQuery):
+class ReportFilters(DaysQuery, UnitQuery):
     arena: Annotated[str | None, ChoiceField(*ARENAS)] = None
     """Only reports of conversations in this kind of setting, such as `door` or `phone`."""
     campaign_id: UUID | None = None
     """Only reports in this campaign."""
     workplace: Annotated[str | None, ImpersonalText()] = None
     """Only reports from the workplace of this name."""
-    voided: QueryBool | None = None
-    """Only voided reports if true, and only those that count if false."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationsQuery(ExportQuery, Paging):
-    pass
+class ExportQuery(ReportFilters):
+    voided: QueryBool = False
+    """Export the voided reports instead of those that count."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationsQuery(ReportFilters, Paging):
+    voided: QueryBool | None = None
+    """Only voided reports if true, and only those that count if false."""
 
 
 def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[str]:

@@ -63,7 +63,10 @@ class ObligationEntrypoints(Service):
 
     @http("GET", "/obligations.csv", "training:read", in_stable_api=True)
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> RawResponse:
-        """Export the obligations to offer members training, in and below a unit, as CSV."""
+        """Export the obligations to offer members training, in and below a unit, as CSV.
+
+        Cancelled obligations are left out, unless `status` asks for them.
+        """
         read = self.export_reader(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 

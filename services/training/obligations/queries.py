@@ -123,8 +123,11 @@ def _status_condition(tree: Tree, unit: str, status: str) -> ColumnElement[bool]
     return Obligation.status == status
 
 
-def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
+def list_obligations(
+    session: Session, tree: Tree, query: ObligationsQuery, *conditions: ColumnElement[bool]
+) -> Page[Obligation]:
     obligations = select(Obligation).where(
+        *conditions,
         subtree_condition(Obligation.unit, tree, query.unit),
         # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
@@ -139,8 +142,12 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
 
 
 def export_rows(session: Session, tree: Tree, query: ObligationsQuery) -> Page[list[Any]]:
-    """Like `list_obligations`, but returns rows with the values of `EXPORT_COLUMNS`."""
-    obligations = list_obligations(session, tree, query)
+    """Like `list_obligations`, but returns rows with the values of `EXPORT_COLUMNS`.
+
+    Cancelled obligations count nowhere, so they are left out unless the query asks for them.
+    """
+    conditions = [] if query.status else [Obligation.status != "cancelled"]
+    obligations = list_obligations(session, tree, query, *conditions)
     rows = [
         [getattr(obligation, name) for name in EXPORT_COLUMNS] for obligation in obligations.items
     ]

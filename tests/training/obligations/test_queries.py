@@ -12,7 +12,7 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.training.obligations.models import Obligation
 from services.training.obligations.overdue import mark_overdue
-from services.training.obligations.queries import list_obligations
+from services.training.obligations.queries import export_rows, list_obligations
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery, SummaryResponse
 from services.training.obligations.summaries import summarise, summarise_children
 from tests.support.typed_requests import request_of
@@ -136,6 +136,18 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
         took_part=0,
         on_time_share=0.5,
     )
+
+
+def test_export_has_cancelled_obligations_only_if_asked(session: Session, tree: Tree) -> None:
+    joins = [joined(date(2026, 1, 1)), joined(date(2026, 1, 1), OTHER)]
+    deliver(session, [*joins, left(date(2026, 1, 2), OTHER)])
+
+    def exported_members(**filters: str) -> set[UUID]:
+        query = request_of(ObligationsQuery, {"unit": "SE", **filters})
+        return {member_id for _, member_id, *_ in export_rows(session, tree, query).items}
+
+    assert exported_members() == {MEMBER}
+    assert exported_members(status="cancelled") == {OTHER}
 
 
 def test_on_time_rate_is_none_without_obligations(session: Session, tree: Tree) -> None:

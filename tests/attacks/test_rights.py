@@ -93,6 +93,8 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/me/token",
     "/leave",
     "/oauth/token",
+    "/exports/goals.csv",
+    "/exports/goals.xlsx",
 }
 """Routes that use an invitation, link, code, passkey or cookie instead of a bearer token."""
 
@@ -118,6 +120,7 @@ def test_all_routes_except_public_ones_require_token(seeded: SeededData, api: Ap
         # No identity provider is configured, so the callback returns 404.
         status = 404 if op.path == "/sign-in/callback" else status
         status = 400 if op.path == "/oauth/token" else status
+        status = 401 if op.path.startswith("/exports/") else status
         status = 303 if place(op) == "GET /unsubscribe" else status
         assert answer.status_code == (status if op.scope is None else 401), str(op)
         if not isinstance(api, RpcApi):

@@ -125,6 +125,10 @@ def test_valid_request_returns_documented_response(
             # It takes a form. tests/access/connections sends valid ones.
             assert response.json()["error"] == "invalid_request"
             continue
+        if op.path.startswith("/exports/"):
+            # It takes a connection's secret, which tests/access/connections sends.
+            assert response.status_code == 401
+            continue
         check(op, response)
         # Only JSON responses can be batch results.
         of_a_batch = response.headers["Content-Type"] == "application/json" and response.json()

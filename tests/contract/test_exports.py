@@ -9,6 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import duckdb
 import pytest
@@ -17,6 +18,7 @@ from infra.config import SERVICES
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.seeded_data import SeededData
+from tests.support.branches import unused_branch
 from tests.support.process import PROJECT, environment
 from tests.support.workbooks import cells
 
@@ -26,12 +28,18 @@ NOUNS = {
     "activities": "campaign",
     "obligations": "training",
 }
+TAKEN_BACK = {"conversations": "voided=true", "obligations": "status=cancelled"}
+"""How to ask for the rows that an export leaves out."""
 
 
 def exported(api: Api, service: str, address: str) -> str:
     response = api.system.call("GET", service, address)
     assert response.status_code == 200, response.text
     return response.text
+
+
+def rows_of(api: Api, service: str, address: str) -> list[dict[str, str]]:
+    return list(csv.DictReader(io.StringIO(exported(api, service, address), newline="")))
 
 
 def as_cell(value: object) -> str:
@@ -45,7 +53,9 @@ def as_cell(value: object) -> str:
 def test_export_rows_match_list_items(seeded: SeededData, api: Api, noun: str) -> None:
     service = NOUNS[noun]
     listed = {item["id"]: item for item in api.listed(api.operation(f"{service} GET /{noun}"))}
-    table = list(csv.DictReader(io.StringIO(exported(api, service, f"/{noun}.csv"), newline="")))
+    table = rows_of(api, service, f"/{noun}.csv")
+    if noun in TAKEN_BACK:
+        table += rows_of(api, service, f"/{noun}.csv?{TAKEN_BACK[noun]}")
 
     assert len(table) == len(listed) > 0
     for row in table:
@@ -53,6 +63,18 @@ def test_export_rows_match_list_items(seeded: SeededData, api: Api, noun: str) -
         assert {name: as_cell(row[name]) for name in row.keys() & item.keys()} == {
             name: as_cell(item[name]) for name in row.keys() & item.keys()
         }
+
+
+def test_sum_of_exported_conversations_leaves_out_a_voided_report(api: Api):
+    system = api.system
+    report = {"unit": unused_branch(), "arena": "door", "held_on": "2026-05-04"}
+    system.call("POST", "campaign", "/conversations", report | {"count": 3})
+    mistake = system.call("POST", "campaign", "/conversations", report | {"count": 30}).json()
+    assert system.call("POST", "campaign", f"/conversations/{mistake['id']}/void", {}).ok
+
+    rows = rows_of(api, "campaign", f"/conversations.csv?unit={report['unit']}")
+
+    assert sum(int(row["count"]) for row in rows) == 3
 
 
 def test_exported_goals_are_same_as_in_api_response(seeded: SeededData, api: Api) -> None:
@@ -113,6 +135,9 @@ def test_guide_examples_download_and_sum_correctly(
     env = environment(Path(own["SAMTAL_HOME"]), {}, own)
     env |= {f"{name.upper()}_URL": api.system.url(name) for name in SERVICES}
     env["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    connection = {"name": "head_office", "secret": uuid4().hex, "scopes": ["metrics:read"]}
+    assert api.system.call("POST", "access", "/connections", connection | {"unit": "SE"}).ok
+    env |= {"CLIENT_ID": connection["name"], "CLIENT_SECRET": connection["secret"]}
     script = "".join(re.findall(r"```sh\n(.*?)```", GUIDE, re.DOTALL))
     subprocess.run(["bash", "-ec", script], cwd=tmp_path, env=env, check=True)
     with duckdb.connect() as database:
@@ -120,6 +145,7 @@ def test_guide_examples_download_and_sum_correctly(
         queries = re.findall(r"```sql\n(.*?)```", GUIDE, re.DOTALL)
         districts, [(total,)] = (database.sql(query).fetchall() for query in queries)
 
+    assert ",2026-06-30," in (tmp_path / "june.csv").read_text("utf-8")
     header, *sheet = cells((tmp_path / "goals.xlsx").read_bytes())
     goals = [dict(zip(header, row, strict=True)) for row in sheet]
     rows = {goal["unit"]: goal for goal in goals if goal["key"] == "conversations"}

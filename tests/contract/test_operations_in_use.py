@@ -33,6 +33,10 @@ REASONS = {
     ],
     "The single sign-on provider redirects to it.": ["access GET /sign-in/callback"],
     "Other systems get their tokens there.": ["access POST /oauth/token"],
+    "A spreadsheet fetches it.": [
+        "access GET /exports/goals.csv",
+        "access GET /exports/goals.xlsx",
+    ],
     "A mail program follows `List-Unsubscribe`.": ["mail GET /unsubscribe"],
     "The demo assigns its areas with it.": ["campaign POST /areas/{}/assignments"],
     "A page or command builds the path.": [

@@ -102,7 +102,7 @@ class Application:
         has_token = request.headers.get("Authorization", "").lower().startswith("bearer ")
         if problem.status == 401:
             challenge = 'Bearer error="invalid_token"' if has_token else "Bearer"
-            problem.headers["WWW-Authenticate"] = challenge
+            problem.headers.setdefault("WWW-Authenticate", challenge)
         is_browser = request.method == "GET" and "text/html" in request.headers.get("Accept", "")
         # Some HTTP libraries also accept HTML by default, but a link never sends a bearer token.
         if not is_browser or has_token or problem.status >= 500:

@@ -1,4 +1,4 @@
-"""The routes with which a party chair or the operator manages connections, and the token route.
+"""The routes that manage connections, and those to which a connection sends its secret.
 
 A route that grants access first calls `require_current_roles`, which waits for membership's latest
 role events. Otherwise a chair who has just been removed could still create a secret. A route that
@@ -15,7 +15,7 @@ from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.service import http, timer
 from infra.transport.http import RawResponse
 from infra.validation.schema import EmptyRequest, from_attributes
-from services.access.connections import oauth, schemas, use_cases
+from services.access.connections import goal_exports, oauth, schemas, use_cases
 from services.access.connections.models import Connection
 from services.access.connections.new_secrets import client_secret
 from services.access.connections.schemas import ConnectionResponse
@@ -104,6 +104,20 @@ class ConnectionEntrypoints(AccessBase):
             json.dumps(reply.body), "application/json", reply.status, headers=reply.headers
         )
 
+    @http("GET", "/exports/goals.csv", None)
+    def fetch_goals(
+        self, headers: schemas.ClientHeaders, parameters: dict[str, str]
+    ) -> RawResponse:
+        """Fetch `/goals.csv` from metrics, given a connection's id and secret as Basic."""
+        return self._fetch_goal_export("goals.csv", headers.authorization, parameters)
+
+    @http("GET", "/exports/goals.xlsx", None)
+    def fetch_goal_workbook(
+        self, headers: schemas.ClientHeaders, parameters: dict[str, str]
+    ) -> RawResponse:
+        """Fetch `/goals.xlsx` from metrics, given a connection's id and secret as Basic."""
+        return self._fetch_goal_export("goals.xlsx", headers.authorization, parameters)
+
     @timer(interval=5, eager=True)
     def sync_suspensions(self) -> bool:
         """Finalise suspensions, and suspend what lost its owner through a change of programme."""
@@ -120,6 +134,14 @@ class ConnectionEntrypoints(AccessBase):
         super().read_gauges()
         with self.database.read_only() as session:
             owners.SUSPENDED.set(owners.count_suspended(session))
+
+    def _fetch_goal_export(
+        self, file_name: str, authorization: str, query: dict[str, str]
+    ) -> RawResponse:
+        check_can_sign(self.settings.secrets)
+        with self.database.transaction() as session:
+            token = goal_exports.token_for(session, self.tokens, authorization)
+        return goal_exports.fetch(f"{self.settings.url('metrics')}/{file_name}", query, token)
 
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:

@@ -1,0 +1,49 @@
+"""Fetches the goals' exports for a spreadsheet, which can send a password but get no token.
+
+The spreadsheet sends a connection's id and secret as Basic authentication. Only access can check a
+secret, so access exchanges it for a token as its token route does, and asks metrics for the file.
+
+No other route can be reached in this way. A spreadsheet stores its password and gets passed around,
+and the goals hold no personal data.
+"""
+
+from collections.abc import Mapping
+
+import requests
+from sqlalchemy.orm import Session
+
+from infra.core.errors import Unauthorized, Unavailable
+from infra.security import context
+from infra.security.auth import Tokens
+from infra.transport.http import RawResponse
+from services.access.connections import oauth
+
+TIMEOUT_SECONDS = 50
+"""Less than the gateway's limit, so that the caller gets our message."""
+
+
+def token_for(session: Session, tokens: Tokens, authorization: str) -> str:
+    """Return a token for the connection in a Basic header, or raise Unauthorized."""
+    reply = oauth.grant_token(session, tokens, authorization, {"grant_type": "client_credentials"})
+    if "access_token" not in reply.body:
+        refusal = Unauthorized(
+            "Send a connection's id and secret as Basic authentication. "
+            "If you did, they are wrong, or the connection is suspended or revoked."
+        )
+        refusal.headers = reply.headers
+        raise refusal
+    return str(reply.body["access_token"])
+
+
+def fetch(url: str, query: Mapping[str, str], token: str) -> RawResponse:
+    """Return the response of metrics, which is the whole file or the reason for a refusal."""
+    headers = {
+        "Authorization": f"Bearer {token}",
+        "X-Request-Id": context.current().correlation_id,
+    }
+    try:
+        # The file is not streamed, because a spreadsheet might take half a file for a whole one.
+        response = requests.get(url, query, headers=headers, timeout=TIMEOUT_SECONDS)
+    except OSError:
+        raise Unavailable("metrics does not answer. Try again in a few seconds.") from None
+    return RawResponse(response.content, response.headers["Content-Type"], response.status_code)

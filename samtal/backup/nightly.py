@@ -34,7 +34,7 @@ After a long stop or a lost disk, old backups may be the only ones.
 
 RESERVE_MB = 100
 MIN_GAP = timedelta(hours=1)
-"""The shortest time between two backups that are both kept."""
+"""The shortest time from a backup that the operator took to a nightly one."""
 
 INTERIM_FILE_NAME = "samtal-%Y%m%dT%H%M%SZ-interim.backup"
 LOGS_FILE_NAME = "logs-%Y%m%dT%H%M%SZ.gz"
@@ -83,7 +83,7 @@ def _delete_expired(folder: Path, backups: list[DatedFile]) -> None:
 
 
 def _has_tonights_backup(backups: list[DatedFile]) -> bool:
-    # A manual backup at 02:30 counts, since one at 03:00 would follow it too closely to be kept.
+    # A manual backup at 02:30 counts, since two close backups can reveal a ballot.
     return bool(backups) and backups[-1].taken_at > last_night() - MIN_GAP
 
 
@@ -95,19 +95,9 @@ def _is_interim_due(settings: Config, folder: Path) -> bool:
 
 
 def _delete_superseded(folder: Path) -> None:
-    """Delete each interim backup, unless it is the newest backup of any kind.
-
-    A backup that follows a kept one within MIN_GAP also counts as interim. Of manual backups at
-    14:00 and 14:20, the first is thus kept, because it may be from before an upgrade or a mistake.
-    """
+    """Delete each interim backup, unless it is the newest backup of any kind."""
     interim = _list_files(folder, INTERIM_FILE_NAME)
-    kept: list[DatedFile] = []
-    for backup in _list_files(folder, FILE_NAME):
-        if kept and backup.taken_at < kept[-1].taken_at + MIN_GAP:
-            interim.append(backup)
-        else:
-            kept.append(backup)
-    newest = max(interim + kept)
+    newest = max(interim + _list_files(folder, FILE_NAME))
     for backup in interim:
         if backup.taken_at < newest.taken_at:
             backup.path.unlink()

@@ -118,21 +118,14 @@ def test_evidence_expires_and_is_no_nightly_backup(
     assert len(list(tmp_path.glob("samtal-*.backup"))) == 1
 
 
-@pytest.mark.parametrize(
-    ("taken", "kept"),
-    [([-5], [-5]), ([0, 5], [0, 5]), ([0, 5, 55, 70, 75, 80], [0, 70, 80])],
-)
-def test_backup_close_to_another_is_kept_only_while_it_is_the_newest(
-    settings: Config,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    taken: list[int],
-    kept: list[int],
+@pytest.mark.parametrize("taken", [[-5], [0, 5, 55, 70, 75, 80]])
+def test_backups_taken_by_hand_are_kept_and_count_as_the_nights(
+    settings: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, taken: list[int]
 ) -> None:
     night = datetime(2026, 3, 10, 3, tzinfo=clock.TIME_ZONE).astimezone(UTC)
     monkeypatch.setattr(clock, "now", lambda: night + timedelta(hours=2))
-    names = {minutes: (night + timedelta(minutes=minutes)).strftime(FILE_NAME) for minutes in taken}
-    for name in names.values():
+    names = {(night + timedelta(minutes=minutes)).strftime(FILE_NAME) for minutes in taken}
+    for name in names:
         (tmp_path / name).touch()
     back_up_if_due(settings, tmp_path)
-    assert {path.name for path in tmp_path.iterdir()} == {names[minutes] for minutes in kept}
+    assert {path.name for path in tmp_path.iterdir()} == names

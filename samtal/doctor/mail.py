@@ -22,6 +22,7 @@ def findings(client: Client) -> Iterator[Finding]:
     yield check("mail waiting", check_waiting, status)
     if status["mailbox"] is None:
         yield check("mail bounces", check_bounces, status)
+        yield unconfirmed_finding(status)
 
 
 def check_server(status: Json) -> str:
@@ -56,3 +57,16 @@ def check_bounces(status: Json) -> str:
     if status["reads_bounces"]:
         return "mail can open the mailbox"
     return f"no mailbox, so most dead addresses go unnoticed: {GUIDE}"
+
+
+def unconfirmed_finding(status: Json) -> Finding:
+    """Count the mail that may not have arrived. Only notices among it alert the operator."""
+    name = "mail unconfirmed"
+    remedy = f"Look them up in the mail server's log: {GUIDE}"
+    if notices := status["unconfirmed_notices"]:
+        text = f"{notices} notices of the last day may not have arrived, despite repeats. {remedy}"
+        return Finding(True, name, text, remark="to do")
+    if count := status["unconfirmed"]:
+        text = f"{count} messages of the last 7 days may not have arrived. {remedy}"
+        return Finding(True, name, text, remark="note")
+    return Finding(True, name, "none")

@@ -6,6 +6,7 @@ The start of a recipient's address chooses what the server does:
 - `blocked`: refuses it for good, by policy.
 - `later`: refuses it for now, the first time.
 - `hang`: stores the message, and never replies.
+- `cut`: stores the message, and closes the connection. `cutonce` does so only the first time.
 """
 
 import asyncio
@@ -156,6 +157,7 @@ class Handler:
     def __init__(self, folder: Path) -> None:
         self._file = (folder / "received").open("ab", buffering=0)
         self._deferred: set[str] = set()
+        self._cut_once: set[str] = set()
 
     async def handle_RCPT(self, _server, _session, envelope, address: str, _options) -> str:  # noqa: N802
         if address.startswith("nobody"):
@@ -168,12 +170,16 @@ class Handler:
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server, _session, envelope) -> str:  # noqa: N802
+    async def handle_DATA(self, server, _session, envelope) -> str:  # noqa: N802
         (recipient,) = envelope.rcpt_tos
         line = [envelope.mail_from, recipient, envelope.content.decode("latin-1")]
         self._file.write(json.dumps(line).encode() + b"\n")
         if recipient.startswith("hang"):
             await asyncio.Event().wait()
+        if recipient.startswith("cut") and recipient not in self._cut_once:
+            if recipient.startswith("cutonce"):
+                self._cut_once.add(recipient)
+            server.transport.abort()
         return ACCEPTED
 
 

@@ -25,7 +25,7 @@ def deliver(database: Database, transport: Transport, attempt: Attempt, email: C
 
 
 def _commit_as_sending(database: Database, attempt: Attempt, email: Composed) -> bool:
-    """Commit the state `sending` just before the e-mail leaves, so that no crash can repeat it.
+    """Commit the state `sending` just before the e-mail leaves, so that a crash is noticed.
 
     Returns False if the e-mail must not leave after all, for example because it was stopped.
     """

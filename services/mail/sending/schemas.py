@@ -12,6 +12,9 @@ class StatusResponse:
     `problem` says why sending fails at present. `waiting` counts the deliveries that await a first
     attempt, and `wait_seconds` is the age of the oldest message among them. `bounce_problem` says
     why the bounce mailbox cannot be opened. `pause` says why mailings wait, if they do.
+
+    `unconfirmed` counts the last seven days' deliveries that may not have arrived, and that are not
+    sent again. `unconfirmed_notices` counts those of the last day that were repeated in vain.
     """
 
     mailbox: Annotated[str | None, Text(max_length=4096)]
@@ -21,6 +24,8 @@ class StatusResponse:
     bounce_problem: Annotated[str | None, Text(max_length=1000)]
     waiting: int
     wait_seconds: float
+    unconfirmed: int
+    unconfirmed_notices: int
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -100,6 +100,11 @@ class Kind:
     """The variables for the party's own wording. If there are none, the party cannot reword it."""
     is_security: bool = False
     """Whether it has no unsubscribe link or reply address, and is sent despite earlier bounces."""
+    repeats_if_unknown: bool = False
+    """Whether it is sent again if it may not have arrived. Otherwise it is sent at most once.
+
+    Set this if missing the mail does harm and a second copy does none, as with a cancellation.
+    """
     flags_address: bool = True
     """Whether a bounce of this mail can flag the e-mail address as not working."""
     reaches_former_members: bool = False

@@ -8,7 +8,7 @@ from uuid import uuid4
 import click
 import pytest
 
-from samtal.doctor.mail import check_server, check_waiting
+from samtal.doctor.mail import check_server, check_waiting, unconfirmed_finding
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
@@ -68,6 +68,7 @@ def test_unreachable_servers_and_refused_login_are_reported(tmp_path: Path) -> N
     assert "login" not in unreachable["server"]
     assert refused["bounces"].startswith("not ok")
     assert "SAMTAL_BOUNCE_URL" in refused["bounces"]
+    assert refused["unconfirmed"].endswith("none")
     assert "opensesame" not in str(refused | unreachable)
 
 
@@ -87,3 +88,12 @@ def test_refusing_relay_is_reported_with_its_reply() -> None:
     pause = {"reason": "refusing", "reply": "550 Quota exceeded", "since": "2026-12-30T08:00:00Z"}
     with pytest.raises(click.ClickException, match="550 Quota exceeded"):
         check_server({"mailbox": None, "problem": None, "pause": pause})
+
+
+def test_unconfirmed_mail_is_counted_and_only_notices_alert_the_operator() -> None:
+    mailings = unconfirmed_finding({"unconfirmed": 5, "unconfirmed_notices": 0})
+    assert mailings.remark == "note"
+    assert mailings.text.startswith("5 messages")
+    notices = unconfirmed_finding({"unconfirmed": 5, "unconfirmed_notices": 2})
+    assert notices.remark == "to do"
+    assert notices.text.startswith("2 notices")

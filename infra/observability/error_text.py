@@ -1,7 +1,18 @@
 """Describes exceptions without their messages, which can contain personal data."""
 
+import re
 import sqlite3
 import traceback
+
+UNDEFINED_SQLSTATES = ("42703", "42P01")
+"""PostgreSQL's error codes for an undefined column and an undefined table."""
+
+POSTGRESQL_NAME = re.compile(r"""(?<=["»«])\s?[a-z_][a-z0-9_.]*|\b[a-z_]\w*\.[a-z_]\w*""")
+"""Finds `"member"` or `member.paid_until` in such an error's message, in any language."""
+
+SQLITE_MISSING = re.compile(
+    r"no such (?:table|column): ([\w.]+)|table (\w+) has no column named (\w+)"
+)
 
 
 def summary(error: BaseException) -> str:
@@ -32,7 +43,20 @@ def format_traceback(error: BaseException | None) -> str:
 
 def _codes(error: object) -> str:
     codes = [getattr(error, name, None) for name in ("pgcode", "sqlite_errorname", "errno")]
-    return "".join(f" [{code}]" for code in (*codes, _constraint(error)) if code)
+    names = [_constraint(error), *_missing_names(error)]
+    return "".join(f" [{code}]" for code in (*codes, *names) if code)
+
+
+def _missing_names(error: object) -> list[str]:
+    """Return the missing table or column. Its name comes from our SQL, and never from a value."""
+    if isinstance(error, sqlite3.OperationalError):
+        match = SQLITE_MISSING.fullmatch(str(error))
+        return [name for name in match.groups() if name] if match else []
+    details = getattr(error, "diag", None)
+    if details is None or details.sqlstate not in UNDEFINED_SQLSTATES:
+        return []
+    # Only the primary message is read, because the rest quotes the statement with its values.
+    return [name.strip() for name in POSTGRESQL_NAME.findall(details.message_primary)]
 
 
 def _constraint(error: object) -> str | None:

@@ -26,6 +26,7 @@ KEY_FIELDS = (
     "exhausted",
     "code",
     "job",
+    "operation",
     "kind",
     "problem",
     "reason",
@@ -74,8 +75,10 @@ class LogDeduplicator:
             line.pop("exc_info", None)
             return line
         repeats.times += 1
-        if "correlation_id" in line and len(repeats.correlation_ids) < MAX_CORRELATIONS:
-            repeats.correlation_ids.append(line["correlation_id"])
+        correlation_id = line.get("correlation_id")
+        has_room = len(repeats.correlation_ids) < MAX_CORRELATIONS
+        if correlation_id and has_room and correlation_id not in repeats.correlation_ids:
+            repeats.correlation_ids.append(correlation_id)
         raise structlog.DropEvent
 
     def log_repeats(self) -> None:

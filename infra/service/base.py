@@ -50,6 +50,7 @@ from infra.service.dependencies import (
 )
 from infra.service.gauges import Gauges, read_common_gauges
 from infra.service.job_monitor import JobMonitor, JobsReport
+from infra.service.route_monitor import RouteMonitor, RoutesReport
 from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
 from infra.service.timers import timer
 from infra.service.unit_access import UnitAccess
@@ -136,6 +137,7 @@ class Service(DeadLetters, UnitAccess):
     event_wait = EventWaitProvider()  # Lets a request wait for other services' delayed events.
     gauges = Gauges()  # The values for Prometheus.
     job_monitor = JobMonitor()  # The faults of the background jobs.
+    route_monitor = RouteMonitor()  # The routes that keep failing.
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
@@ -241,6 +243,11 @@ class Service(DeadLetters, UnitAccess):
     def list_jobs(self) -> JobsReport:
         """List the service's background jobs, and whether each fails, skips records or hangs."""
         return self.job_monitor.report()
+
+    @http("GET", "/failing-routes", "ops", logs_only_failures=True)
+    def list_failing_routes(self) -> RoutesReport:
+        """List the service's routes that keep failing, over HTTP or RPC, in any replica."""
+        return self.route_monitor.report()
 
     @http("GET", "/outages", "ops", logs_only_failures=True)
     def list_outages(self) -> OutagesReport:

@@ -86,7 +86,7 @@ def read_common_gauges(
     telemetry.DEAD_LETTERS.labels(subscription, "retried").set(total - exhausted)
     telemetry.DEAD_LETTERS.labels(subscription, "exhausted").set(exhausted)
     for job in jobs.report().jobs:
-        telemetry.JOB_FAULT.labels(service, job.name).set(job.state != "well")
+        telemetry.JOB_FAULT.labels(service, job.name).set(job.has_persistent_fault)
     report = lag_report.report()
     # Lost events were handled here, but their publisher no longer has them, as after a restore.
     telemetry.LOST.labels(subscription).set(sum(loss.count for loss in report.lost))

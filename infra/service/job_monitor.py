@@ -53,6 +53,7 @@ class JobFault(Base):
     job: Mapped[str] = mapped_column(Text, primary_key=True)
     state: Mapped[JobState] = mapped_column(Text)
     error: Mapped[str] = mapped_column(Text)
+    request_id: Mapped[str | None] = mapped_column(Text)
     # When the fault was first stored, when the job last failed, and when a process last renewed it.
     since: Mapped[datetime] = mapped_column(UtcDateTime)
     failed_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -66,6 +67,12 @@ class JobStatus:
     name: str
     state: JobState = "well"
     error: str | None = None
+    request_id: str | None = None
+    """The correlation id of the error's log lines."""
+
+    @property
+    def has_persistent_fault(self) -> bool:
+        return self.state not in ("well", "retrying")
 
 
 @dataclass(frozen=True)
@@ -104,17 +111,23 @@ class JobMonitor(Provider):
     def report(self) -> JobsReport:
         with self.resources.database.read_only() as session:
             stored = {row.job: row for row in session.scalars(select(JobFault))}
+        own = self._own_faults()
         return JobsReport(
-            [self._status(job, stored.get(job)) for job in sorted(self._timers_by_job)]
+            [
+                self._status(job, stored.get(job), own.get(job))
+                for job in sorted(self._timers_by_job)
+            ]
         )
 
-    def _status(self, job: str, stored: JobFault | None) -> JobStatus:
+    def _status(self, job: str, stored: JobFault | None, own: Fault | None) -> JobStatus:
         # A job that hangs can hold SQLite's write lock, so its fault may not be stored.
         if any(timer.is_stalled for timer in self._timers_by_job[job]):
             return JobStatus(job, "stalled")
         if stored is not None and stored.failed_at - stored.since >= PERSISTENT:
             # A stalled job has raised nothing, so its stored error is empty.
-            return JobStatus(job, stored.state, stored.error or None)
+            return JobStatus(job, stored.state, stored.error or None, stored.request_id)
+        if fault := own or stored:
+            return JobStatus(job, "retrying", fault.error or None, fault.request_id)
         return JobStatus(job, "well")
 
     def sync(self) -> None:
@@ -191,7 +204,9 @@ def _store_faults(
                 "renewed_at": now,
                 "state": fault.state,
                 "error": fault.error,
+                "request_id": fault.request_id,
                 "failed_at": failed_at,
             }
         )
-    upsert_all(session, JobFault, rows, overwrite=["state", "error", "failed_at", "renewed_at"])
+    overwritten = ["state", "error", "request_id", "failed_at", "renewed_at"]
+    upsert_all(session, JobFault, rows, overwrite=overwritten)

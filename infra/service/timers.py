@@ -17,6 +17,7 @@ from nameko.extensions import register_entrypoint
 from nameko.timer import Timer as NamekoTimer
 
 from infra.core.errors import Unavailable
+from infra.core.ids import new_id
 from infra.database import is_outage
 from infra.database.job_records import RETRY_SECONDS, JobRecords
 from infra.localisation import clock
@@ -28,9 +29,10 @@ log = structlog.get_logger(__name__)
 
 Method = TypeVar("Method", bound=Callable[[Any], bool])
 
-JobState = Literal["well", "failing", "skipping", "stalled"]
+JobState = Literal["well", "retrying", "failing", "skipping", "stalled"]
 """How a job is doing.
 
+- retrying: it has just had a fault, which has not yet proved persistent.
 - failing: its last run ended with an error.
 - skipping: it fails on certain records, and handles the others.
 - stalled: a call has not returned after MAX_CALL_SECONDS.
@@ -50,6 +52,8 @@ class Fault:
     state: JobState
     error: str
     failed_at: datetime
+    request_id: str | None = None
+    """The correlation id of its log lines. An outage or a stalled job has no such line."""
 
 
 class Timer(NamekoTimer):
@@ -144,15 +148,22 @@ class Timer(NamekoTimer):
             self._call_started_at = None
 
     def _note_fault(self, state: JobState, error: Exception) -> None:
-        self._fault = Fault(state, summary(error), clock.now())
         if isinstance(error, Unavailable) and outages.is_any_down():
+            self._fault = Fault(state, summary(error), clock.now())
             return  # The outage is in the log already.
-        service = self.container.service_name
-        name = self.method_name
+        # The retries keep the id, so that it leads to the first line, which has the traceback.
+        request_id = (self._fault.request_id if self._fault else None) or str(new_id())
+        self._fault = Fault(state, summary(error), clock.now(), request_id)
+        fields = {
+            "service": self.container.service_name,
+            "job": self.method_name,
+            "error": self._fault.error,
+            "correlation_id": request_id,
+        }
         if state == "skipping":
-            log.error("job_record_skipped", service=service, job=name, exc_info=error)
+            log.error("job_record_skipped", **fields, exc_info=error)
         else:
-            log.error("job_failed", service=service, job=name, exc_info=error)
+            log.error("job_failed", **fields, exc_info=error)
 
 
 def timer(

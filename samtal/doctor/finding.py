@@ -175,8 +175,10 @@ def _combine(name: str, findings: Sequence[Finding]) -> Finding:
     texts = [finding.summary for finding in findings if finding.summary]
     texts += [f"{failure.kind} not ok" for failure in failures if not failure.summary]
     row = Finding(not failures, name, ", ".join(texts))
-    has_note = any(finding.remark == "note" for finding in findings)
-    return row._replace(remark="note") if row.ok and has_note else row
+    remarks = {finding.remark for finding in findings}
+    if row.ok and "to do" in remarks:
+        return row._replace(remark="to do")
+    return row._replace(remark="note") if row.ok and "note" in remarks else row
 
 
 def state_of(part: Part, findings: Sequence[Finding]) -> State:

@@ -1,4 +1,4 @@
-"""Checks that each service does its work: its lag, dead letters, jobs, outages and restarts."""
+"""Checks that each service does its work: its lag, dead letters, jobs, routes and outages."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -19,21 +19,17 @@ MAX_DEAD_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
 JOB_PROBLEMS = {
-    "failing": (
-        "keeps failing, and is retried: {error}. Look for job_failed or outage_started in the log "
-        "of {service}"
-    ),
-    "skipping": (
-        "keeps skipping one or more records, and handles the rest: {error}. Look for "
-        "job_record_skipped or outage_started in the log of {service}"
-    ),
+    "retrying": "has just failed, and is retried: {error}. {advice}",
+    "failing": "keeps failing, and is retried: {error}. {advice}",
+    "skipping": "keeps skipping one or more records, and handles the rest: {error}. {advice}",
     "stalled": "has stopped running, because a run does not end. Restart {service}",
 }
 
 
 def findings(client: Client, service: str) -> Iterator[Finding]:
     """Check a service that is running."""
-    for name, function in (("events", _event_findings), ("jobs", _job_findings)):
+    checks = {"events": _event_findings, "jobs": _job_findings, "routes": _route_findings}
+    for name, function in checks.items():
         try:
             yield from function(client, service)
         except click.ClickException as error:
@@ -78,13 +74,36 @@ def restart_findings(settings: Config, service: str) -> list[Finding]:
 def _job_findings(client: Client, service: str) -> Iterator[Finding]:
     jobs = client.get_once(service, "/jobs")["jobs"]
     unwell = [job for job in jobs if job["state"] != "well"]
-    text = f"{len(jobs) - len(unwell)} of {len(jobs)} well"
-    yield Finding(True, f"{service} jobs", text, summary=f"jobs {text}")
+    if not unwell:
+        text = f"{len(jobs)} of {len(jobs)} well"
+        yield Finding(True, f"{service} jobs", text, summary=f"jobs {text}")
     for job in unwell:
         name = job["name"]
         state = job["state"]
-        text = JOB_PROBLEMS[state].format(error=job["error"], service=service)
-        yield Finding(False, f"{service} job {name}", text, summary=f"{name} is {state}")
+        advice = f"Look for outage_started in the log of {service}"
+        if request_id := job.get("request_id"):
+            advice = _follow_advice(request_id)
+        text = JOB_PROBLEMS[state].format(error=job["error"], service=service, advice=advice)
+        finding = Finding(False, f"{service} job {name}", text, summary=f"{name} is {state}")
+        yield finding._replace(ok=True, remark="note") if state == "retrying" else finding
+
+
+def _route_findings(client: Client, service: str) -> Iterator[Finding]:
+    """Yield a failure for each route that fails now, and a task if it may have been repaired."""
+    for route in client.get_once(service, "/failing-routes")["routes"]:
+        name = f"{service} route {route['operation']}"
+        summary = f"{route['operation']} is failing"
+        details = f"{route['error']}. {_follow_advice(route['request_id'])}"
+        if route["is_recent"]:
+            yield Finding(False, name, f"keeps failing: {details}", summary=summary)
+        else:
+            failed_at = datetime.fromisoformat(route["failed_at"]).astimezone(clock.TIME_ZONE)
+            text = f"kept failing until {failed_at:%Y-%m-%d %H:%M}, and has not succeeded since"
+            yield Finding(True, name, f"{text}: {details}", remark="to do", summary=summary)
+
+
+def _follow_advice(request_id: str) -> str:
+    return f"Run: samtal logs follow {request_id}"
 
 
 def _lag_finding(service: str, sources: list[Json]) -> Finding:

@@ -69,6 +69,7 @@ FROM_THE_ROOT = {
     "POST /panel/waves/{wave_id}/close",
     "GET /dead-letters",
     "GET /jobs",
+    "GET /failing-routes",
     "GET /outages",
     "GET /dead-letters/{dead_letter_id}",
     "POST /dead-letters/retry",

@@ -31,6 +31,7 @@ PLUMBING = {
     "cursor",
     "webhook_position",
     "job_fault",
+    "route_fault",
     "process_start",
     # A repeated request counts against a rate limit, like any other.
     "attempt",

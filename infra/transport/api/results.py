@@ -17,7 +17,7 @@ from infra.database import Created, is_outage
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.formats import json
-from infra.observability import outages
+from infra.observability import outages, route_outcomes
 from infra.security import context
 from infra.validation.schema import dump
 
@@ -110,19 +110,21 @@ def _dumped(item: Any, response_cls: type[Any] | None) -> Any:
     return item if response_cls is None else dump(response_cls, item)
 
 
-def as_problem(error: Exception, endpoint: object) -> Problem:
+def as_problem(error: Exception, endpoint: object, operation: str) -> Problem:
     """Convert an exception to the Problem that the caller of `endpoint` receives.
 
-    An unexpected error is logged, and its message is not shown to the caller.
+    An unexpected error is logged as a failure of `operation`, and the caller is not shown its
+    message.
     """
     if isinstance(error, Problem):
         return error
+    service = context.current().service or "samtal"
     if is_outage(error):
-        outages.database(context.current().service or "samtal").failed(error, endpoint)
+        outages.database(service).failed(error, endpoint)
         return Unavailable("The database is unavailable. Try again in a few seconds.")
     if isinstance(error, ContainerBeingKilled):
         return Unavailable("The service is stopping. Try again in a few seconds.")
-    log.error("request_failed", exc_info=error)
+    route_outcomes.of(service).failed(operation, error)
     if isinstance(getattr(error, "orig", None), QueryCanceled):
         return Unavailable("The database took too long to answer. Try again in a few seconds.")
     return Problem("An unexpected error occurred. Report the request's id, or its time.")

@@ -13,7 +13,7 @@ from werkzeug.routing import Map
 from werkzeug.wrappers import Request, Response
 
 from infra.core.errors import Problem
-from infra.observability import outages, telemetry, tracing
+from infra.observability import outages, route_outcomes, telemetry, tracing
 from infra.observability.refusals import describe_refusal
 from infra.security import context
 from infra.security.context import Context, use_context
@@ -78,16 +78,21 @@ class Application:
 
     def _handle(self, request: Request, endpoint: Any) -> tuple[Response, dict[str, Any]]:
         """Return the response, and the log fields that say why, if the request was refused."""
+        method = endpoint.route.method if endpoint.route else _method_of(request.environ)
+        operation = f"{method} {endpoint.url}"
         try:
             response = endpoint.handle_request(request)
         except Exception as error:
-            response, refusal = self._refuse(request, endpoint, as_problem(error, endpoint))
+            response, refusal = self._refuse(
+                request, endpoint, as_problem(error, endpoint, operation)
+            )
             # Let other green threads run. A request that is refused early never waits for anything,
             # so a stream of them would otherwise keep the processor.
             sleep(0)
             return response, refusal
         # If this endpoint's last request failed on the database, the outage may now be over.
         outages.database(self._service).succeeded_if_awaited(endpoint)
+        route_outcomes.of(self._service).succeeded(operation)
         return response, {}
 
     def _refuse(

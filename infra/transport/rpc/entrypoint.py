@@ -12,7 +12,7 @@ from nameko.extensions import Entrypoint
 
 from infra.core.errors import Malformed, Problem, Unauthorized, invalid
 from infra.formats import json
-from infra.observability import outages, telemetry, tracing
+from infra.observability import outages, route_outcomes, telemetry, tracing
 from infra.security import context
 from infra.transport.api.admission import Admission
 from infra.transport.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
@@ -66,12 +66,14 @@ class RpcEntrypoint(Entrypoint):
         span = None if self.route.logs_only_failures else self._start_span(parent)
         request_id = headers.get("nameko.correlation_id")
         call_context = context.from_request(service, request_id, tracing.header(span) or parent)
+        operation = f"RPC {self.method_name}"
         started = time.perf_counter()
         with context.use_context(call_context):
             try:
                 result = self._authorise_and_run(payload, headers)
             except Exception as raised:
-                error = raised if isinstance(raised, NAMEKO_ERRORS) else as_problem(raised, self)
+                is_namekos = isinstance(raised, NAMEKO_ERRORS)
+                error = raised if is_namekos else as_problem(raised, self, operation)
                 seconds = time.perf_counter() - started
                 if self.route.logs_only_failures:
                     # Such a call is traced only if it fails, so its span is backdated.
@@ -81,6 +83,7 @@ class RpcEntrypoint(Entrypoint):
                 raise error from None
             # If this method's last call failed on the database, the outage may now be over.
             outages.database(service).succeeded_if_awaited(self)
+            route_outcomes.of(service).succeeded(operation)
             tracing.finish(span)
             self._record_success(time.perf_counter() - started)
             return result

@@ -133,4 +133,4 @@ def test_relay_moves_fewer_events_after_a_refusal(
 def test_refused_request_is_not_told_to_try_again(database: Database) -> None:
     with pytest.raises(OperationalError) as raised, database.read_only() as session:
         fail(session)
-    assert as_problem(raised.value, "endpoint").status == 500
+    assert as_problem(raised.value, "endpoint", "POST /members").status == 500

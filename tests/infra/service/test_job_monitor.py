@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from nameko.containers import ServiceContainer
 from sqlalchemy.exc import OperationalError
+from structlog.testing import capture_logs
 
 from infra.database import Database, job_records
 from infra.localisation import clock
@@ -75,8 +76,8 @@ def test_repeated_fault_outlives_a_restart_until_the_job_succeeds(
     first = Replica(database, monkeypatch)
     written_at = database.written_at
     first.work = work
-    assert first.run() == "well"
-    assert first.state() == "well"
+    assert first.run() == "retrying"
+    assert first.state() == "retrying"
     assert first.run() == state
     assert "Åsa" not in str(first.monitor.report())
 
@@ -89,6 +90,19 @@ def test_repeated_fault_outlives_a_restart_until_the_job_succeeds(
     assert database.written_at == written_at
 
 
+def test_every_replica_reports_the_id_of_the_logged_errors(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first = Replica(database, monkeypatch)
+    first.work = fail_on_record
+    with capture_logs() as lines:
+        first.run()
+        first.run()
+    [job] = Replica(database, monkeypatch).monitor.report().jobs
+    assert job.request_id is not None
+    assert [line["correlation_id"] for line in lines] == [job.request_id] * 2
+
+
 def test_hanging_job_is_reported_by_every_replica(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -97,5 +111,6 @@ def test_hanging_job_is_reported_by_every_replica(
     second = Replica(database, monkeypatch)
     states: list[str] = []
     first.work = lambda: states.extend([first.state(), first.state(), second.state()])
-    assert first.run() == "well"
+    first.run()
+    assert first.state() == "well"
     assert states == ["stalled"] * 3

@@ -1,4 +1,4 @@
-"""Tests the doctor's findings and rows for the services' lag, jobs and restarts."""
+"""Tests the doctor's findings and rows for the services' lag, jobs, routes and restarts."""
 
 from pathlib import Path
 from types import SimpleNamespace
@@ -9,15 +9,17 @@ import pytest
 from infra import config
 from infra.database.restarts import record_start
 from samtal.doctor import services
-from samtal.doctor.finding import Finding, list_causes, list_rows
+from samtal.doctor.finding import Finding, list_causes, list_needing_attention, list_rows
 from tests.support.databases import new_database
 
 
-def examine(seconds: float | None, state: str = "well") -> list[Finding]:
+def examine(seconds: float | None, state: str = "well", *routes: object) -> list[Finding]:
     source = {"source": "membership", "behind_events": 1, "behind_seconds": seconds}
+    job = {"name": "delete_expired", "state": state, "error": "KeyError", "request_id": "0a1b"}
     answers = {
         "/freshness": {"dead_letters": 0, "exhausted": 0, "sources": [source]},
-        "/jobs": {"jobs": [{"name": "delete_expired", "state": state, "error": "KeyError"}]},
+        "/jobs": {"jobs": [job]},
+        "/failing-routes": {"routes": routes},
     }
     client: Any = SimpleNamespace(get_once=lambda _service, path: answers[path])
     return list(services.findings(client, "access"))
@@ -37,7 +39,44 @@ def test_job_with_a_fault_is_named(state: str) -> None:
     [cause] = list_causes(examine(0, state))
     [row] = list_rows(examine(0, state))
     assert cause.name == "access job delete_expired"
-    assert row.text.endswith(f"jobs 0 of 1 well, delete_expired is {state}")
+    assert row.text.endswith(f"dead letters 0, delete_expired is {state}")
+
+
+@pytest.mark.parametrize("state", ["retrying", "failing", "skipping"])
+def test_job_with_an_error_is_never_well_and_has_an_id_to_follow(state: str) -> None:
+    findings = examine(0, state)
+    assert not any("well" in finding.text for finding in findings)
+    assert findings[-1].text.endswith("KeyError. Run: samtal logs follow 0a1b")
+
+
+def test_job_that_has_failed_once_needs_no_attention() -> None:
+    assert list_needing_attention(examine(0, "retrying")) == []
+
+
+def failing_route(*, is_recent: bool) -> list[Finding]:
+    route = {
+        "operation": "POST /sessions",
+        "error": "KeyError",
+        "request_id": "2c3d",
+        "failed_at": "2026-03-03T10:00:00Z",
+        "is_recent": is_recent,
+    }
+    return examine(0, "well", route)
+
+
+def test_failing_route_is_named_with_an_id_to_follow() -> None:
+    [cause] = list_causes(failing_route(is_recent=True))
+    assert cause.name == "access route POST /sessions"
+    assert cause.text == "keeps failing: KeyError. Run: samtal logs follow 2c3d"
+
+
+def test_route_that_may_have_been_repaired_is_a_task() -> None:
+    findings = failing_route(is_recent=False)
+    [task] = list_needing_attention(findings)
+    [row] = list_rows(findings)
+    assert task.text.startswith("kept failing until 2026-03-03 11:00")
+    assert list_causes(findings) == []
+    assert row.remark == "to do"
 
 
 @pytest.mark.parametrize(

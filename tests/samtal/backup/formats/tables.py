@@ -14,6 +14,7 @@ SHORT_LIVED = {
     "fact_change": "a job's queue, which it empties within seconds",
     "unchecked_reading": "a job's queue, which it empties within seconds",
     "job_fault": "until the job's next successful run",
+    "route_fault": "until the route's next successful request",
     "smtp_relay": "until the relay accepts a message",
     "quota_use": "for one period of the mail quota",
     "code": "for minutes, until a volunteer types it",

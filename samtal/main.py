@@ -14,6 +14,8 @@ from samtal.installation.extras import require_extras
 
 # eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
+# dnspython supports DSA, which Samtal does not use, and which cryptography 51 warns about.
+warnings.filterwarnings("ignore", message="DSA is deprecated", module=r"dns\.")
 
 COMMANDS = {
     "run": "Start the services.",

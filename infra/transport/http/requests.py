@@ -64,13 +64,13 @@ def decoded_headers(request: Request) -> dict[str, str]:
 def client_address(request: Request) -> str:
     """Return the client's IPv4 address, or for IPv6 the /56 network that it belongs to.
 
-    A request from a private IP address is assumed to come through a proxy, so the last
-    X-Forwarded-For entry is used.
+    A request from an IP address that is not public is assumed to come through a proxy, so the last
+    X-Forwarded-For entry is used. That includes 100.64.0.0/10, which some clusters give their pods.
     """
     try:
         address = ip_address(request.remote_addr or "")
         forwarded = request.headers.get("X-Forwarded-For")
-        if forwarded and address.is_private:
+        if forwarded and not address.is_global:
             address = ip_address(forwarded.rpartition(",")[2].strip())
     except ValueError:
         return ""

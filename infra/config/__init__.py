@@ -49,7 +49,8 @@ class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
     `member_claim` names the ID token claim that identifies the member. If `second_factors` is not
-    empty, the token's `amr` or `acr` claim must contain one of those values.
+    empty, the token's `amr` or `acr` claim must contain one of those values. `scopes` are asked for
+    in addition to `openid`.
     """
 
     issuer: str
@@ -57,6 +58,7 @@ class OpenIdClient:
     client_secret: str = field(repr=False)
     member_claim: str
     second_factors: frozenset[str]
+    scopes: tuple[str, ...]
 
 
 @dataclass(frozen=True)
@@ -264,7 +266,9 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
     factors = env.str("SAMTAL_OIDC_SECOND_FACTOR", "").replace(",", " ").split() or ["mfa"]
     # "unchecked" alone leaves the set empty, which turns off the check for a second factor.
     second_factors = frozenset(factors) - {"unchecked"}
-    return OpenIdClient(issuer, client_id, client_secret, member_claim, second_factors)
+    named_scopes = env.str("SAMTAL_OIDC_SCOPES", "").replace(",", " ").split()
+    scopes = tuple(scope for scope in named_scopes if scope != "openid")
+    return OpenIdClient(issuer, client_id, client_secret, member_claim, second_factors, scopes)
 
 
 def _read_networks(networks: list[str]) -> tuple[str, ...]:

@@ -7,12 +7,14 @@ which has the URLs of its endpoints.
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from io import BytesIO
 from threading import Semaphore
 from typing import Any
+from urllib.parse import quote
 
 from authlib.common.errors import AuthlibBaseError
-from authlib.integrations.requests_client import OAuth2Session
+from authlib.integrations.requests_client import OAuth2Session, OAuthError
 from authlib.oidc.core import CodeIDToken
 from authlib.oidc.discovery import get_well_known_url
 from joserfc import jwt
@@ -41,6 +43,9 @@ CLOCK_LEEWAY_SECONDS = 300
 
 A large value is safe, because the nonce prevents replay attacks.
 """
+
+WRONG_SECRET_ERRORS = ("invalid_client", "unauthorized_client")
+"""How a provider refuses the client's id or secret. The first is the standard's error code."""
 
 _call_slots = Semaphore(MAX_CONCURRENT_CALLS)
 
@@ -83,9 +88,7 @@ class IdentityProvider:
         """Exchange the authorization code for an ID token, and return its validated claims."""
         with self._connect() as (oauth, metadata):
             keys = KeySet.import_key_set(_get(oauth, metadata["jwks_uri"]))  # type: ignore[arg-type]
-            response = oauth.fetch_token(
-                metadata["token_endpoint"], code=code, code_verifier=sign_in.verifier
-            )
+            response = self._exchange_code(oauth, metadata, code, sign_in)
             registry = JWSRegistry(algorithms=list(ALGORITHMS), strict_check_header=False)
             token = jwt.decode(response["id_token"], keys, registry=registry)
             expected = {
@@ -102,6 +105,30 @@ class IdentityProvider:
             if claims.get("auth_time", earliest) < earliest:
                 raise SignInFailed("refused", "auth_time")
         return dict(claims)
+
+    def _exchange_code(
+        self, oauth: OAuth2Session, metadata: Mapping[str, Any], code: str, sign_in: SignIn
+    ) -> Any:
+        """Return the token response, with the client's secret sent as the provider reads it.
+
+        Basic authentication comes first, because a client is registered for it by default. RFC 6749
+        (2.3.1) wants the secret "a+b" sent as "a%2Bb", which Authlib leaves to its caller. Some
+        providers don't decode it, so after a refusal the secret is sent as it is.
+        """
+        fetch_token = partial(
+            oauth.fetch_token, metadata["token_endpoint"], code=code, code_verifier=sign_in.verifier
+        )
+        methods = metadata.get("token_endpoint_auth_methods_supported") or ()
+        if "client_secret_post" in methods and "client_secret_basic" not in methods:
+            return fetch_token(auth=oauth.client_auth("client_secret_post"))
+        plain = (self._client.client_id.encode(), self._client.client_secret.encode())
+        encoded = tuple(quote(part, safe="").encode() for part in plain)
+        try:
+            return fetch_token(auth=encoded)
+        except OAuthError as error:
+            if encoded == plain or error.error not in WRONG_SECRET_ERRORS:
+                raise
+        return fetch_token(auth=plain)
 
     @contextmanager
     def _connect(self) -> Iterator[tuple[OAuth2Session, Mapping[str, Any]]]:
@@ -133,7 +160,7 @@ class IdentityProvider:
         return OAuth2Session(
             self._client.client_id,
             self._client.client_secret,
-            scope="openid",
+            scope=["openid", *self._client.scopes],
             redirect_uri=self._redirect_uri,
             code_challenge_method="S256",
             max_redirects=0,

@@ -20,7 +20,7 @@ from tests.web.sessions import age_sessions
 pytestmark = pytest.mark.browser("node")
 
 SIGN_IN = "Logga in med ditt konto hos partiet"
-SECRET = "the-secret-of-the-client"
+SECRET = "the+secret/of%the-client="
 
 
 @pytest.fixture(scope="module")

@@ -119,15 +119,26 @@ def test_replicas_must_be_spread_over_the_usable_nodes(name: str) -> None:
     assert "app" in {*rule["labelSelector"]["matchLabels"], *rule["matchLabelKeys"]}
 
 
-def test_gateway_configuration_is_adapted_to_the_cluster(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("server", "resolver", "domain"),
+    [("10.43.0.10", "10.43.0.10", "cluster.local"), ("fd00::a", "[fd00::a]", "party.internal")],
+)
+def test_gateway_configuration_is_adapted_to_the_cluster(
+    tmp_path: Path, server: str, resolver: str, domain: str
+) -> None:
+    (tmp_path / "resolv.conf").write_text(
+        f"search samtal.svc.{domain} svc.{domain} {domain}\n"
+        f"nameserver {server}\nnameserver 192.0.2.1\noptions ndots:5\n"
+    )
     [container] = pod_of("gateway")["containers"]
-    script = container["command"][-1].partition("&&")[0]
-    mounted = (PROJECT / "infra/deploy/gateway/nginx.conf", tmp_path / "nginx.conf")
-    script = script.replace("/etc/samtal/nginx.conf", str(mounted[0]))
-    subprocess.run(["bash", "-c", script.replace("/tmp/nginx.conf", str(mounted[1]))], check=True)
-    config = mounted[1].read_text()
-    assert "resolver kube-dns.kube-system.svc.cluster.local valid=5s" in config
+    script = container["command"][-1].replace("exec nginx", "true")
+    script = script.replace("/tmp/nginx.conf", str(tmp_path / "nginx.conf"))
+    script = script.replace("/etc/samtal/", f"{PROJECT}/infra/deploy/gateway/")
+    script = script.replace("/etc/resolv.conf", str(tmp_path / "resolv.conf"))
+    subprocess.run(["bash", "-c", script], check=True)
+    config = (tmp_path / "nginx.conf").read_text()
+    assert f"resolver {resolver} valid=5s" in config
     assert "worker_processes 2;" in config
     for name in SERVICES:
-        assert f"http://{name}.samtal.svc.cluster.local:{DEFAULT_PORTS[name]};" in config
+        assert f"http://{name}.samtal.svc.{domain}:{DEFAULT_PORTS[name]};" in config
         assert f"http://{name}:" not in config

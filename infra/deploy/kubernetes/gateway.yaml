@@ -34,14 +34,24 @@ spec:
           image: nginx:1.30
           # The tag moves with each patch release. By default, a node would keep its cached image and never get a security fix.
           imagePullPolicy: Always
+          # Clusters name their DNS server and their domain differently, so both are read from the pod's resolv.conf.
+          # Its first search domain is the namespace's, such as samtal.svc.cluster.local.
           # `auto` would start a worker for each core of the node, and a large node's workers exceed the memory limit.
           command:
             - bash
             - -c
-            - >-
-              sed -E 's/127\.0\.0\.11/kube-dns.kube-system.svc.cluster.local/;
-              s/^worker_processes auto/worker_processes 2/;
-              s#http://([a-z]+):#http://\1.samtal.svc.cluster.local:#' /etc/samtal/nginx.conf > /tmp/nginx.conf &&
+            - |
+              set -e
+              while read -r key value _; do
+                case $key in
+                  nameserver) : "${server:=$value}" ;;
+                  search) domain=$value ;;
+                esac
+              done </etc/resolv.conf
+              if [[ $server == *:* ]]; then server=[$server]; fi
+              sed -E "s/127\.0\.0\.11/${server:?}/
+                s/^worker_processes auto/worker_processes 2/
+                s#http://([a-z]+):#http://\1.${domain:?}:#" /etc/samtal/nginx.conf >/tmp/nginx.conf
               exec nginx -e stderr -p /tmp/ -c /tmp/nginx.conf -g 'daemon off;'
           ports:
             - {name: http, containerPort: 8080}

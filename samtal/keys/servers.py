@@ -25,6 +25,12 @@ ROLES = ("operator", *SERVICES)
 TIMEOUT_SECONDS = 30
 OLDEST_POSTGRES = 17
 """The image's pg_restore cannot restore to an older server."""
+NEWEST_POSTGRES = 18
+"""The image's pg_dump refuses a newer server.
+
+Only a first set-up is refused, so that Samtal still starts after the provider has upgraded the
+server. The watcher then reports the failing backups.
+"""
 MAX_CONNECTIONS = 250
 """The connection limit per service, so that one service cannot starve the others."""
 
@@ -39,6 +45,7 @@ END IF; END $$"""
 ADVICE = (
     ("permission denied|must be superuser", "Use the administrator who created Samtal's roles"),
     ("401 Client|authentication failed", "Use an administrator's name and password"),
+    ("key usage extension", "Get an authority's certificate that has the key usage keyCertSign"),
     ("certificate|SSL", CERTIFICATE_ADVICE),
 )
 """Each pattern in a server's error message, with the remedy that the operator is given."""
@@ -75,6 +82,9 @@ ELSIF EXISTS (SELECT FROM pg_database
     RAISE 'Another user owns one of the databases {", ".join(SERVICES)}. Rename that database';
 ELSIF current_setting('server_version_num')::int / 10000 < {OLDEST_POSTGRES} THEN
     RAISE 'Backups cannot be restored to this server. Upgrade to PostgreSQL {OLDEST_POSTGRES}';
+ELSIF current_setting('server_version_num')::int / 10000 > {NEWEST_POSTGRES}
+      AND to_regrole('operator') IS NULL THEN
+    RAISE 'Samtal cannot back up so new a server. Use PostgreSQL {NEWEST_POSTGRES}';
 END IF;"""  # noqa: S608
 
 

@@ -2,6 +2,7 @@
 
 import re
 
+from samtal.keys.servers import NEWEST_POSTGRES
 from tests.support.process import PROJECT
 
 
@@ -16,3 +17,8 @@ def test_image_runs_as_non_root_on_pinned_base_image() -> None:
     copied = re.findall(r"^COPY (?!--)(\S+) ", text, re.MULTILINE)
     assert "samtal" in copied
     assert {f"!{name}" for name in copied} <= set(dockerignore)
+
+
+def test_newest_accepted_postgres_is_that_of_the_images_pg_dump() -> None:
+    text = (PROJECT / "infra" / "deploy" / "Dockerfile").read_text(encoding="utf-8")
+    assert f"FROM postgres:{NEWEST_POSTGRES}-" in text

@@ -158,6 +158,16 @@ def test_old_postgres_is_refused(
     assert "Upgrade to PostgreSQL 99" in refusal(servers, tmp_path, {})
 
 
+def test_too_new_postgres_is_refused_unless_it_is_in_use(
+    servers: ExternalServers, tmp_path: Path
+) -> None:
+    with patch("samtal.keys.servers.NEWEST_POSTGRES", 9):
+        assert "Use PostgreSQL 9" in refusal(servers, tmp_path, {})
+    set_up(servers, tmp_path, {})
+    with patch("samtal.keys.servers.NEWEST_POSTGRES", 9):
+        set_up(servers, tmp_path, {})
+
+
 @pytest.mark.parametrize("setting", [DATABASE_ADMIN, BROKER_ADMIN])
 def test_server_is_left_only_on_purpose(
     servers: ExternalServers, tmp_path: Path, setting: str

@@ -21,7 +21,10 @@ from infra.transport.rabbitmq.topology import RPC_EXCHANGE, rpc_queue_of, spare_
 
 BIND_TIMEOUT_SECONDS = 5.0
 
-SPARE_ARGUMENTS = {"x-queue-type": "classic", "x-expires": 30_000}
+CLASSIC = {"x-queue-type": "classic"}
+"""A broker's default type may be the quorum queue, which writes every call to disk."""
+
+SPARE_ARGUMENTS = {**CLASSIC, "x-expires": 30_000}
 """An unused spare queue expires, so that the next one is created on a node that is alive."""
 
 
@@ -35,9 +38,9 @@ class CallQueues:
         self._channels = channels
 
     def try_declare_main(self) -> bool:
-        """Declare the main queue, and return whether its node answered."""
+        """Declare the main queue, and return whether it is a classic queue on a node that is up."""
         with suppress(*AMQP_ERRORS), self._channels.borrow() as channel, time_limit():
-            channel.queue_declare(self.main, durable=True, auto_delete=False)
+            channel.queue_declare(self.main, durable=True, auto_delete=False, arguments=CLASSIC)
             return True
         return False
 

@@ -22,6 +22,7 @@ from infra.observability import outages
 from infra.transport.rabbitmq.channel_pool import ChannelPool
 from infra.transport.rabbitmq.connections import AMQP_ERRORS
 from infra.transport.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE
+from infra.transport.rpc.call_queues import CLASSIC
 from infra.transport.rpc.messages import publish_json
 from infra.transport.rpc.server import embedded_servers
 from infra.transport.workers import Resources
@@ -166,8 +167,9 @@ class RpcClient(DependencyProvider):
         """
         if channel.connection not in self._reply_keys:
             key = str(uuid4())
-            channel.queue_declare(self._reply_queue_name(key), exclusive=True, auto_delete=False)
-            channel.queue_bind(self._reply_queue_name(key), RPC_EXCHANGE, key)
+            queue = self._reply_queue_name(key)
+            channel.queue_declare(queue, exclusive=True, auto_delete=False, arguments=CLASSIC)
+            channel.queue_bind(queue, RPC_EXCHANGE, key)
             self._reply_keys[channel.connection] = key
         return self._reply_keys[channel.connection]
 

@@ -9,14 +9,16 @@ from uuid import uuid4
 import pika
 import psycopg2
 import pytest
+import requests
 
-from tests.infra.transport.rpc.conftest import EXCHANGE, Callee
+from tests.infra.transport.rpc.conftest import EXCHANGE, VHOST, Callee
 from tests.infra.transport.rpc.sample_requests import NAME, joining
 from tests.servers import PostgresServer
 from tests.support.poison import RawHeader, nested_header
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload
 
+MAIN_QUEUE = "rpc-membership"
 GET_UNIT = "membership.get_unit"
 MALMO = payload(code="1280")
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'member'::regclass AND NOT granted"
@@ -176,6 +178,53 @@ def test_spare_queue_takes_calls_only_while_main_queue_is_unusable(
         eventually(lambda: status(spare).consumer_count == 0, "membership leaves the spare queue")
         assert is_answered(plain_caller, token)
         assert status(spare).message_count == 0
+
+
+def replace_main_queue(callee: Callee, arguments: dict[str, str]) -> None:
+    """Let membership find a main queue that was declared with these arguments."""
+    callee.proxy.cut()
+    with pika.BlockingConnection(pika.URLParameters(callee.uri("membership"))) as connection:
+        channel = connection.channel()
+        channel.queue_delete(MAIN_QUEUE)
+        channel.queue_declare(MAIN_QUEUE, durable=True, arguments=arguments)
+    callee.proxy.heal()
+
+
+def read_main_queue(callee: Callee) -> Any:
+    return requests.get(f"{callee.broker.api}/api/queues/{VHOST}/{MAIN_QUEUE}", timeout=60).json()
+
+
+def count_main_consumers(callee: Callee) -> int:
+    with pika.BlockingConnection(pika.URLParameters(callee.uri("membership"))) as connection:
+        declared = connection.channel().queue_declare(MAIN_QUEUE, passive=True)
+    return int(declared.method.consumer_count)
+
+
+@pytest.mark.slow
+def test_classic_queue_that_names_no_type_stays_in_use(
+    callee: Callee, plain_caller: PlainCaller, token: str
+) -> None:
+    replace_main_queue(callee, {})
+    eventually(lambda: count_main_consumers(callee) == 1, "membership uses the queue")
+    assert is_answered(plain_caller, token)
+
+
+@pytest.mark.slow
+def test_quorum_queue_takes_no_calls_and_is_followed_by_a_classic_queue(
+    callee: Callee, plain_caller: PlainCaller, token: str
+) -> None:
+    lost = len(callee.logged("rpc_queue_lost"))
+    replace_main_queue(callee, {"x-queue-type": "quorum"})
+    eventually(lambda: len(callee.logged("rpc_queue_lost")) > lost, "membership notices")
+    assert is_answered(plain_caller, token)
+    assert count_main_consumers(callee) == 0
+
+    with pika.BlockingConnection(pika.URLParameters(callee.uri("membership"))) as connection:
+        connection.channel().queue_delete(MAIN_QUEUE)
+    eventually(lambda: read_main_queue(callee).get("type") == "classic", "the queue is replaced")
+    eventually(lambda: count_main_consumers(callee) == 1, "membership uses the new queue")
+    assert is_answered(plain_caller, token)
+    assert read_main_queue(callee)["arguments"] == {"x-queue-type": "classic"}
 
 
 @pytest.mark.slow

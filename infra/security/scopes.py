@@ -6,6 +6,7 @@ roles, another system's from its connection, and a service's from CALLING_SCOPES
 
 SCOPES = (
     "membership:read",  # Read units, roles and the register, without personal details.
+    "membership:units",  # Read units and the vocabulary.
     "membership:write",  # Register, change and end memberships.
     "membership:personal",  # See all personal details.
     "membership:contacts",  # See names and contact details.
@@ -20,7 +21,7 @@ SCOPES = (
     "membership:nominations",  # Read what the nominating committee sees.
     "membership:appoint",  # Change units and the records of officers.
     "membership:prospect",  # Register prospects.
-    "membership:join",  # Register new members.
+    "membership:join",  # Register new members, and pass on applications.
     "membership:erase",  # Erase former members.
     "membership:mail",  # The mail service's internal calls, like each `:mail` below.
     "membership:identify",  # The access service asks who is signing in.
@@ -62,13 +63,16 @@ INCLUDED_SCOPES = {
     "campaign:write": ("campaign:report", "campaign:activities"),
     "membership:personal": ("membership:contacts", "membership:names"),
     "membership:contacts": ("membership:names",),
-    "membership:welcome": ("membership:prospect", "membership:join"),
+    "membership:read": ("membership:units",),
+    "membership:join": ("membership:units",),
+    "membership:welcome": ("membership:prospect", "membership:join", "membership:units"),
     "membership:write": (
         "membership:welcome",
         "membership:organise",
         "membership:fees",
         "membership:prospect",
         "membership:join",
+        "membership:units",
     ),
     "training:write": ("training:offer",),
     "mail:send": ("mail:invite",),
@@ -91,7 +95,7 @@ CONNECTION_SCOPES = {
     "membership:export": "export the joiners and changes that the fee system lacks",
     "membership:write": "register, change and end memberships, and record fees and opt-outs",
     "membership:fees": "find a member by number and record the fee, without personal details",
-    "membership:join": "register new members",
+    "membership:join": "pass on applications, register new members, and list units and interests",
     "membership:prospect": "register people who want to be contacted",
     "campaign:read": "read conversations, activities and attendance",
     "campaign:write": "report and correct conversations, activities and attendance",

@@ -36,6 +36,7 @@ WHO_HAS = {
     "metrics:read": ROLES,
     "metrics:targets": {CHAIR},
     "membership:read": ROLES,
+    "membership:units": ROLES,
     "membership:names": ROLES,
     "history:read": ROLES,
     "membership:export": {REGISTRAR, CHAIR},

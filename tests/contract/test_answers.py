@@ -253,6 +253,9 @@ def test_server_generates_id_when_request_omits_it(seeded: SeededData, api: Api,
     if {"code", "word", "ids"} & set(body) or op.path == "/connections":
         # These resources exist already, or have a code or name that the caller chooses.
         assert "id" not in op.resolved(op.body or {})["properties"]
+    elif op.path == "/applications":
+        # A website is never told the id, which would lead it to the new member.
+        assert api.send(op, body=body).json() == {}
     elif "retry_id" in op.resolved(op.body or {})["properties"]:
         # The caller of an anonymous request cannot choose the id, so each request gets a new one.
         answers = [api.send(op, body=body) for _ in range(2)]

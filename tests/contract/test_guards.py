@@ -74,7 +74,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "resend_message restore_activity review_template revoke_calendar_token "
         "revoke_canvass_link revoke_session reword_statement send_invitation set_activity_picture "
         "set_campaign_goal set_fee share_template "
-        "set_nobody_completed skip_step "
+        "set_nobody_completed skip_step submit_application "
         "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
         "upload_import_part void_attendance void_completion void_conversation void_dismissal "
         "void_fulfilment void_member_call void_prospect_ask void_support_agreement "

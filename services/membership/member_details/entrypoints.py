@@ -51,7 +51,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose)
         return view.show_members([member], "read")[0]
 
-    @http("GET", "/vocabulary", "membership:read", response=WordResponse, in_stable_api=True)
+    @http("GET", "/vocabulary", "membership:units", response=WordResponse, in_stable_api=True)
     def list_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the vocabulary of interests and competences."""
         return vocabulary.list_words(session, query)

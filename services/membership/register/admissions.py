@@ -27,7 +27,11 @@ from services.membership.joining.applications.codes import invalidate_codes
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.likely_members import find_similar_names
 from services.membership.joining.applications.limits import has_too_many_new_memberships
-from services.membership.joining.applications.matching import find_member, lock_own_prospects
+from services.membership.joining.applications.matching import (
+    find_member,
+    find_member_for_registrar,
+    lock_own_prospects,
+)
 from services.membership.joining.applications.models import Application, Details, details_of
 from services.membership.joining.applications.schemas import JoiningRequest, JoiningResponse
 from services.membership.joining.applications.settings import get_rule
@@ -37,9 +41,9 @@ from services.membership.joining.prospects.linking import link_prospects
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.bounces import remove_bounces_of_address
 from services.membership.member_details.identities import caller_unit, lock_identities
-from services.membership.member_details.matches import Erased
+from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
-from services.membership.member_details.member_fields import PERSONAL_FIELDS
+from services.membership.member_details.member_fields import PERSONAL_FIELDS, combine
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
@@ -132,7 +136,12 @@ def _needs_registrar(session: Session, tree: Tree, vault: Vault, application: Ap
     It waits if a record in the chosen unit has the same e-mail address, if the party approves all
     applications, or if many have joined from the same IP address. A record in another unit causes
     no wait, because the wait would reveal that record to the chosen unit.
+
+    It also waits if it has a personal number, whether or not the number is in use. Otherwise Bo
+    could apply with Eva's number, and learn from the outcome whether she is a member.
     """
+    if details_of(vault, application).get("personal_number"):
+        return True
     with_same_email = find_member(session, tree, vault, application, visible_unit=application.unit)
     return (
         with_same_email is not None
@@ -142,7 +151,10 @@ def _needs_registrar(session: Session, tree: Tree, vault: Vault, application: Ap
 
 
 def approve(session: Session, tree: Tree, vault: Vault, application: Application) -> None:
-    """Make the applicant a member from today. A former member rejoins with their old record."""
+    """Make the applicant a member from today. A former member rejoins with their old record.
+
+    Raises Duplicate if another record has the applicant's personal number.
+    """
     if application.status == "joined":
         return
     if application.status != "waiting":
@@ -150,7 +162,9 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
             "application_declined", "The application was declined. Ask the person to apply again."
         )
     registrars_unit = caller_unit()
-    known = find_member(session, tree, vault, application, registrars_unit)
+    known = find_member_for_registrar(session, tree, vault, application, registrars_unit)
+    if known and known.relation == "same_number":
+        raise Duplicate([("personal_number_index", session.get_one(Member, known.member_id))])
     # "same_address" is somebody else with the applicant's e-mail address, such as a relative.
     if known is None or known.relation == "same_address":
         _admit(session, tree, vault, application, visible_unit=registrars_unit, is_verified=True)
@@ -178,7 +192,8 @@ def _admit(
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
     source, recruiter = _source_and_recruiter(session, vault, details, prospects)
-    interests = [interest for prospect in prospects for interest in prospect.interests]
+    earlier_interests = [interest for prospect in prospects for interest in prospect.interests]
+    interests = [*details.get("interests", []), *earlier_interests]
     request = MemberRequest(
         id=application.id,
         unit=application.unit,
@@ -264,5 +279,9 @@ def _readmit(
     # personal number already contains the exact date.
     if not stored.get("personal_number") and includes(stored["birth_date"], details["birth_date"]):
         changes["birth_date"] = fields["birth_date"]
+        if number := details.get("personal_number"):
+            changes["personal_number"] = number
+    if interests := details.get("interests"):
+        changes["interests"] = combine(member.interests, interests)
     update_member(session, member, MemberPatch(**changes), vault)
     link_prospects(session, prospects, member)

@@ -487,6 +487,28 @@ def _interest(seeded: SeededData) -> Body:
     }
 
 
+def _application(seeded: SeededData) -> Body:
+    return {
+        "retry_id": str(uuid4()),
+        "unit": seeded.home,
+        "name": f"{letters_only()} {letters_only()}",
+        "email": f"{uuid4().hex}@example.se",
+        "phone": "070-174 06 05",
+        "source": "digital",
+        "birth_date": "1990-05-17",
+        "personal_number": "19900517-2383",
+        "street": "Provgatan 1",
+        "postal_code": "211 20",
+        "city": "Malmö",
+        "gender": "woman",
+        "union": "Kommunal",
+        "union_consent": True,
+        "language": "sv",
+        "interests": ["skola"],
+        "consent": True,
+    }
+
+
 def _joining(seeded: SeededData) -> Body:
     return {
         "token": uuid4().hex,
@@ -674,6 +696,7 @@ EXAMPLES = {
         lambda seeded: {"token": seeded.membership.interest_token()}, replay="harmless"
     ),
     "membership POST /joining": Example(_joining, replay="harmless"),
+    "membership POST /applications": Example(_application, conflict={"name": "Annat Namn"}),
     "membership POST /joining/preview": Example(_joining_link, replay="harmless"),
     "membership POST /joining/confirm": Example(
         lambda seeded: seeded.membership.joining_code(), replay="harmless"

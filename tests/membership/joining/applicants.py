@@ -11,10 +11,14 @@ from sqlalchemy.orm import Session
 from infra.contracts.mail_requests import RecordMail
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
-from services.membership.joining.applications import codes
+from services.membership.joining.applications import codes, forms
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import mail_to
-from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
+from services.membership.joining.applications.schemas import (
+    ApplicationRequest,
+    ConfirmationRequest,
+    JoiningRequest,
+)
 from services.membership.joining.applications.settings import JoiningRulePatch, change_rule
 from services.membership.joining.interest_form import register_interest
 from services.membership.joining.interest_schemas import InterestRequest
@@ -71,6 +75,23 @@ class Form:
 
     def approve(self) -> None:
         admissions.approve(self.session, self.tree, self.vault, self.row)
+
+
+class WebsiteForm(Form):
+    """A form that the party's website has passed on."""
+
+    def __init__(self, session: Session, vault: Vault, **changes: Any) -> None:
+        self.session = session
+        self.vault = vault
+        self.tree = lock_tree(session)
+        values: dict[str, Any] = {"unit": "1280", "consent": True, "birth_date": BORN}
+        self.request = ApplicationRequest(**values | ASA | changes)
+        forms.submit_website_form(session, self.tree, vault, self.request, "website")
+        self.row = session.scalars(select(Application).order_by(Application.id.desc())).first()
+        self.is_mailed = self.row.is_mailed
+
+    def follow_link(self) -> str | None:
+        return self.confirm(self.row.code(self.vault.index), uuid4().hex, self.row.id)
 
 
 def members(session: Session) -> list[Member]:

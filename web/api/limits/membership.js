@@ -1,6 +1,7 @@
 // Made by scripts/generate-documents from the OpenAPI document of membership.
 export const limits = {
   AddressConfirmation: {"code": {"maxLength": 50}},
+  ApplicationRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 100}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 100}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 100}, "country": {"maxLength": 2}, "union": {"maxLength": 100}, "notice_version": {"min": 1, "max": 1000000}, "personal_number": {"maxLength": 25}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}},
   ApplyRequest: {"ended": {"min": 0, "max": 9007199254740991}},
   BirthYearRequest: {"year": {"min": 1900, "max": 2100}},
   BoardRequest: {"unit": {"maxLength": 64}, "seats": {"maxItems": 200}, "outgoing": {"maxItems": 200}, "earlier": {"maxItems": 500}},
@@ -23,7 +24,7 @@ export const limits = {
   InvitationsRequest: {"seed": {"min": 0, "max": 9007199254740991}, "size": {"min": 1, "max": 10000}},
   InvitedSignupRequest: {"invitation_token": {"maxLength": 100}},
   JoinAfterCallRequest: {"name": {"maxLength": 200}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}},
-  JoiningRequest: {"token": {"maxLength": 100}, "unit": {"maxLength": 64}, "name": {"maxLength": 100}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 100}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 100}, "country": {"maxLength": 2}, "union": {"maxLength": 100}, "notice_version": {"min": 1, "max": 1000000}, "interest_token": {"maxLength": 100}, "via": {"maxLength": 64}, "proof": {"maxLength": 100}},
+  JoiningRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 100}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 100}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 100}, "country": {"maxLength": 2}, "union": {"maxLength": 100}, "notice_version": {"min": 1, "max": 1000000}, "token": {"maxLength": 100}, "interest_token": {"maxLength": 100}, "via": {"maxLength": 64}, "proof": {"maxLength": 100}},
   JoiningRulePatch: {"fee_text": {"maxLength": 300}, "payment_url": {"maxLength": 500}},
   LayoutRequest: {"sheet": {"maxLength": 200}, "header_row": {"min": 1, "max": 1000}},
   LeadersSearch: {"activity_ids": {"maxItems": 100}},

@@ -5,6 +5,8 @@
 3. If the party requires approval (`/joining/rule`), they instead wait on the list `/applications`,
    until a registrar approves or declines.
 
+With a form on the party's own website, step 1 is instead that website's `POST /applications`.
+
 A route whose scope is None is public. In its docstring, a "client" is an IP address.
 """
 
@@ -27,10 +29,12 @@ from services.membership.events import MailRequested
 from services.membership.joining import proofs
 from services.membership.joining.applications import codes, decisions, settings
 from services.membership.joining.applications.decisions import check_application
-from services.membership.joining.applications.forms import delete_expired
+from services.membership.joining.applications.forms import delete_expired, submit_website_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import (
+    ApplicationReceipt,
+    ApplicationRequest,
     ApplicationResponse,
     ApplicationsResponse,
     ApplicationStatus,
@@ -145,6 +149,29 @@ class ApplicationEntrypoints(EntrypointsBase):
             mail = MailRequested(kind="payment_changed", to_ids=chair_ids, unit=ROOT)
             outbox.append(session, mail)
         return after
+
+    @http(
+        "POST",
+        "/applications",
+        "membership:join",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention="short",
+    )
+    def submit_application(
+        self, session: Session, tree: LockedTree, vault: Vault, body: ApplicationRequest
+    ) -> ApplicationReceipt:
+        """Pass on a person's application to join, from the form on the party's own website.
+
+        Samtal mails the person a link, which is valid for 30 minutes. When they have confirmed it,
+        they become a member, or wait for a registrar, as with Samtal's own form. Somebody who is a
+        member already gets a mail that says so. The response never tells these cases apart.
+
+        A person below the minimum age is refused with `too_young`. One e-mail address gets at most
+        three links a day from a connection.
+        """
+        submit_website_form(session, tree, vault, body, self.caller.subject)
+        return ApplicationReceipt()
 
     @http("GET", "/applications", PERSONAL_SCOPE)
     def list_applications(

@@ -2,7 +2,7 @@
 
 There are limits per IP address ("client"), unit and mailbox. They count the stored forms of the
 last day (`RETENTION.forms`), for which every form is kept. `client_index` is the blind index of the
-sender's IP address.
+sender's IP address, or of the website that passed the form on.
 """
 
 from sqlalchemy import ColumnElement, func, select
@@ -29,7 +29,7 @@ MAX_PER_CLIENT_IN_FULL_UNIT = 3
 
 
 MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
-"""After this many new members from one IP address in a day, further applicants need approval."""
+"""After this many new members from one client in a day, further applicants need approval."""
 
 
 def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -> None:

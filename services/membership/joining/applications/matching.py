@@ -62,6 +62,30 @@ def find_member(
     return None
 
 
+def find_member_for_registrar(
+    session: Session, tree: Tree, vault: Vault, application: Application, visible_unit: str | None
+) -> KnownMember | None:
+    """Like `find_member`, but also look for the applicant's personal number.
+
+    If another record than the applicant's own has the number, the result is that record, as
+    `same_number`. Anybody can type a stranger's number, so never tell the applicant about it.
+    """
+    known = find_member(session, tree, vault, application, visible_unit)
+    number = details_of(vault, application).get("personal_number")
+    if not number:
+        return known
+    own_id = known.member_id if known and known.relation != "same_address" else None
+    query = select(Member).where(
+        Member.personal_number_index == vault.index("personal_number", number),
+        Member.status != "merged",
+    )
+    for member in session.scalars(query.order_by(Member.id)):
+        is_other = member.id != own_id
+        if is_other and blocks_registration(tree, member, application.unit, visible_unit):
+            return KnownMember(member_id=member.id, relation="same_number")
+    return known
+
+
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
     """Lock and return the prospect records that describe the applicant, earliest first.
 

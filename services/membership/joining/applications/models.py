@@ -1,5 +1,5 @@
 from datetime import datetime
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -41,6 +41,9 @@ class Details(TypedDict):
     source: str
     interest_token: str | None
     via: str | None
+    # Only a website's form has these two.
+    personal_number: NotRequired[str | None]
+    interests: NotRequired[list[str]]
 
 
 class Application(MailedCode):
@@ -50,8 +53,9 @@ class Application(MailedCode):
     the applicant has joined.
 
     The `_index` columns are blind indexes. Rate limits use `mailbox_index` (None if no mail was
-    sent) and `client_index` (the IP address). Erasure uses `email_index` and `first_name_index`.
-    `sign_in_index` indexes the confirmed e-mail address while the token can still sign in.
+    sent) and `client_index` (the IP address, or the website). Erasure uses `email_index` and
+    `first_name_index`. `sign_in_index` indexes the confirmed e-mail address while the token can
+    still sign in.
 
     `used_proof` is true if a proof replaced the mailed code. The browser must then not learn what
     became of the form, so `personal` is kept for the mail that tells the applicant.

@@ -20,6 +20,12 @@ const PURPOSE = storedText("purpose.applications");
 const PAGE_ROWS = 25;
 
 /**
+ * Whether another record has the applicant's personal number, so that the application cannot be approved.
+ * @param {Application["applicant"]} applicant
+ */
+const hasNumberInUse = (applicant) => applicant?.known?.relation === "same_number";
+
+/**
  * @param {Application} application
  * @param {"approve" | "decline"} decision
  */
@@ -53,8 +59,10 @@ function renderNameCell({ applicant }) {
     const link = html`<a href=${buildUrl(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
     return html`<small class="detail">${link}: ${shared}</small>`;
   });
+  const help = hasNumberInUse(applicant) && t("applications.same_number_help");
+  const details = [applicant?.personal_number, knownMemberLink, help].filter(Boolean);
   return html`<b>${applicant?.name}</b>
-    ${knownMemberLink ? html`<small class="detail">${knownMemberLink}</small>` : nothing}${likelyMemberLinks}`;
+    ${details.map((detail) => html`<small class="detail">${detail}</small>`)}${likelyMemberLinks}`;
 }
 
 /** @param {Application} application */
@@ -64,8 +72,9 @@ const renderContact = ({ applicant }) =>
 /** @param {Application} application */
 function renderActions(application) {
   const ariaContext = application.applicant?.name ?? "";
+  const approveButton = button(t("applications.approve"), () => decide(application, "approve"), { ariaContext });
   return html`
-    ${button(t("applications.approve"), () => decide(application, "approve"), { ariaContext })}
+    ${hasNumberInUse(application.applicant) ? nothing : approveButton}
     ${button(t("applications.decline"), () => decide(application, "decline"), { variant: "tertiary", ariaContext })}`;
 }
 

@@ -21,8 +21,11 @@ export default {
   "applications.likely": "May be in the register",
   "applications.member": "Is already a member",
   "applications.none":
-    "Nobody is waiting. People who join on the web come here if {party.the} requires approval, or if a present or former member here has their e-mail address.",
+    "Nobody is waiting. People who join on the web come here if {party.the} requires approval, if they state a personal number, or if a present or former member here has their e-mail address.",
   "applications.same_address": "Same e-mail as somebody in the register",
+  "applications.same_number": "Same personal number as somebody in the register",
+  "applications.same_number_help":
+    "If it is the same person, first give that record this name and e-mail address. Otherwise, decline.",
   "applications.sent": "Applied",
   "applications.waiting": "Waiting for approval",
 

@@ -20,8 +20,11 @@ export default {
   "applications.likely": "Kan finnas i registret",
   "applications.member": "Är redan medlem",
   "applications.none":
-    "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande eller om en nuvarande eller tidigare medlem här har deras e-postadress.",
+    "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande, om de anger personnummer eller om en nuvarande eller tidigare medlem här har deras e-postadress.",
   "applications.same_address": "Samma e-post som någon i registret",
+  "applications.same_number": "Samma personnummer som någon i registret",
+  "applications.same_number_help":
+    "Är det samma person? Ändra då först till det här namnet och den här e-postadressen i registret. Avslå annars.",
   "applications.sent": "Ansökte",
   "applications.waiting": "Väntar på godkännande",
 

@@ -104,7 +104,11 @@ def _files(system: System, address: str) -> list[Path]:
 
 @cache
 def _recipient(file: Path) -> str:
-    return file.read_text("utf-8").partition("\nTo: ")[2].partition("\n")[0].casefold()
+    try:
+        text = file.read_text("utf-8")
+    except FileNotFoundError:  # An erasure has deleted it since the folder was listed.
+        return ""
+    return text.partition("\nTo: ")[2].partition("\n")[0].casefold()
 
 
 @cache

@@ -34,7 +34,7 @@ def send_test_mail(
         envelope = composer.compose(uuid4(), recipient.email, "test", content)
     except UnicodeError:
         raise Conflict("email_address_unreachable", UNREACHABLE) from None
-    _send_or_raise(settings, envelope)
+    _send_or_raise(settings, envelope._replace(person_id=recipient.person_id))
 
 
 def _send_or_raise(settings: Config, envelope: Envelope) -> None:

@@ -1,4 +1,5 @@
 from collections.abc import Sequence
+from datetime import datetime
 from typing import cast
 
 from sqlalchemy.orm import Session
@@ -22,6 +23,7 @@ from services.mail.members.changes import (
 )
 from services.mail.members.erasure import (
     erase_again_if_erased,
+    erase_local_mail,
     erase_people,
     revoke_unsubscribe_tokens,
 )
@@ -56,10 +58,10 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
             apply_merges(session, cast("list[Event[MergeData]]", merges))
         if opt_outs := [event.data for event in events if isinstance(event.data, OptOutData)]:
             apply_opt_outs(session, opt_outs)
-        if erased := {
-            event.data.member_id for event in events if isinstance(event.data, ErasedData)
-        }:
+        if erasures := [event for event in events if isinstance(event.data, ErasedData)]:
+            erased = {event.data.member_id for event in erasures}
             store_erasures(session, erased)
+            erase_local_mail(session, self.settings, erased, _latest_time(erasures))
         erase_again_if_erased(session, {event.data.member_id for event in events})
 
     @event_handler("membership", "prospect_linked")
@@ -70,4 +72,10 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
     @event_handler("membership", "prospect_erased")
     @event_handler("membership", "prospect_withdrawn")
     def erase_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
-        erase_people(session, {event.data.prospect_id for event in events})
+        prospect_ids = {event.data.prospect_id for event in events}
+        erase_local_mail(session, self.settings, prospect_ids, _latest_time(events))
+        erase_people(session, prospect_ids)
+
+
+def _latest_time(events: Sequence[Event[object]]) -> datetime:
+    return max(datetime.fromisoformat(event.time) for event in events)

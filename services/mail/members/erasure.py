@@ -11,6 +11,7 @@ from uuid import UUID
 from sqlalchemy import Text, cast, delete, select, update
 from sqlalchemy.orm import Session
 
+from infra.config import Config
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import with_duplicates
 from services.mail.messages.deliveries import Delivery, settle_waiting
@@ -21,6 +22,7 @@ from services.mail.preferences.preferences import (
     MergedPerson,
     lock_preferences,
 )
+from services.mail.sending import mailbox_files
 
 
 def erase_again_if_erased(session: Session, member_ids: Collection[UUID]) -> None:
@@ -50,6 +52,17 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(
         statement.values(addressee_id=None, address_id=None, token_digest=None, secret=None)
     )
+
+
+def erase_local_mail(
+    session: Session, settings: Config, person_ids: Collection[UUID], erased_at: datetime
+) -> None:
+    """Delete people's files from the local mailbox, also if a relay has been connected since.
+
+    Call this before `erase_people`, which forgets their other ids.
+    """
+    ids = with_duplicates(session, MergedPerson, person_ids)
+    mailbox_files.erase(settings.home / "mailbox", ids, erased_at)
 
 
 def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:

@@ -1,7 +1,12 @@
-"""Reads the local mailbox, for the demo's visitors and for `samtal mailbox`."""
+"""Reads the local mailbox, for the demo's visitors and for `samtal mailbox`.
+
+An erasure or the expiry can delete a message at any time, and the Maildir then raises KeyError or
+FileNotFoundError. Such a message is left out.
+"""
 
 import re
 from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from email import message_from_bytes, policy
@@ -71,7 +76,7 @@ def list_messages(folder: Path, query: MailboxQuery) -> MailboxPage:
     start = 0 if query.cursor is None else keys.index(query.cursor)
     end = start + query.limit
     return MailboxPage(
-        items=[_read(maildir, key) for key in keys[start:end]],
+        items=list(_read_remaining(maildir, keys[start:end])),
         next=keys[end] if end < len(keys) else None,
         total=len(keys),
     )
@@ -85,7 +90,7 @@ def newest_messages(folder: Path, address: str | None, limit: int) -> list[Mailb
     keys = sorted(maildir.keys(), key=_delivery_time, reverse=True)
     start = f"{address.strip().casefold()} " if address else ""
     theirs = (key for key in keys if _heading(folder, key).startswith(start))
-    return [_read(maildir, key) for key in islice(theirs, limit)]
+    return list(islice(_read_remaining(maildir, theirs), limit))
 
 
 @lru_cache(maxsize=1)
@@ -100,14 +105,27 @@ def _delivery_time(key: str) -> list[int]:
 
 @lru_cache(maxsize=CACHE_SIZE)
 def _heading(folder: Path, key: str) -> str:
+    try:
+        content = _open(folder).get_bytes(key)
+    except (KeyError, FileNotFoundError):
+        return ""
     # The default policy would take ten times as long, and a search reads every message.
-    headers = BytesHeaderParser().parsebytes(_open(folder).get_bytes(key), headersonly=True)
+    headers = BytesHeaderParser().parsebytes(content, headersonly=True)
     values = (make_header(decode_header(headers.get(name, ""))) for name in ("To", "Subject"))
     return " ".join(" ".join(map(str, values)).casefold().split())
 
 
-def _read(maildir: Maildir, key: str) -> MailboxMessage:
-    message = message_from_bytes(maildir.get_bytes(key), EmailMessage, policy=policy.default)
+def _read_remaining(maildir: Maildir, keys: Iterable[str]) -> Iterator[MailboxMessage]:
+    for key in keys:
+        try:
+            content = maildir.get_bytes(key)
+        except (KeyError, FileNotFoundError):
+            continue
+        yield _parse(key, content)
+
+
+def _parse(key: str, content: bytes) -> MailboxMessage:
+    message = message_from_bytes(content, EmailMessage, policy=policy.default)
     files = [e for e in message.iter_attachments() if e.get_content_type() != "text/calendar"]
     texts: dict[str, str] = defaultdict(str)
     for part in message.walk():

@@ -3,7 +3,6 @@
 The server's replies can contain addresses. Errors never quote them, and refusals are redacted.
 """
 
-import mailbox
 import smtplib
 import ssl
 from collections.abc import Callable, Iterator
@@ -11,10 +10,12 @@ from contextlib import closing, contextmanager, suppress
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple, Protocol
+from uuid import UUID
 
 from infra.config import Config
 from infra.config.mail_settings import MailServer
 from infra.core.concurrency import time_limit
+from services.mail.sending import mailbox_files
 from services.mail.sending.refusals import Refusal, redact
 
 TIMEOUT_SECONDS = 60.0
@@ -36,6 +37,8 @@ class Envelope(NamedTuple):
     sender: str
     recipient: str
     content: bytes
+    person_id: UUID | None = None
+    """The member or prospect, if known. The local mailbox needs it for erasing their mail."""
 
 
 class Outcome(NamedTuple):
@@ -84,17 +87,18 @@ class Maildir:
     def __init__(self, path: Path) -> None:
         try:
             path.mkdir(mode=0o700, exist_ok=True)
-            for folder in ("tmp", "new", "cur"):
+            for folder in mailbox_files.FOLDERS:
                 (path / folder).mkdir(mode=0o700, exist_ok=True)
         except OSError as error:
             raise ServerDown(f"The mailbox cannot be created: {error.strerror}") from None
-        self._mailbox = mailbox.Maildir(path, create=False)
+        self._path = path
 
     def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | Refusal | None:
         if not begin():
             return None
         try:
-            self._mailbox.add(envelope.content.replace(b"\r\n", b"\n"))
+            content = envelope.content.replace(b"\r\n", b"\n")
+            mailbox_files.store(self._path, content, envelope.person_id)
         except OSError:
             return Refusal("The mailbox cannot be written.")
         return KEPT_LOCALLY

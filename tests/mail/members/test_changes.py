@@ -1,4 +1,7 @@
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
+from unittest.mock import Mock
 from uuid import UUID, uuid4
 
 import pytest
@@ -47,7 +50,9 @@ def erased(member_id: UUID) -> Event[Any]:
 
 
 def handle(session: Session, *events: Event[Any]) -> None:
-    MemberEntrypoints().merge_and_erase_members(session, list(events))
+    with TemporaryDirectory() as home:
+        service = Mock(settings=Mock(home=Path(home)))
+        MemberEntrypoints.merge_and_erase_members(service, session, list(events))
 
 
 def turned_off(session: Session, person_id: UUID) -> set[str]:

@@ -61,6 +61,10 @@ class Grant:
         has_more_trust = self.is_trusted and not other.is_trusted
         return has_more_events or has_more_trust
 
+    def within(self, other: "Grant") -> "Grant":
+        """Return the part of this grant that `other` allows too."""
+        return Grant(self.events & other.events, self.is_trusted and other.is_trusted)
+
 
 @dataclass(frozen=True)
 class SubscriberQueue:
@@ -165,9 +169,12 @@ def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
 
 
 def save(
-    management: ManagementApi, name: str, password_hash: str, grant: Grant, max_events: int
+    management: ManagementApi, name: str, password_hash: str | None, grant: Grant, max_events: int
 ) -> None:
-    """Give the subscriber exactly `grant`. If `needs_clearing`, its queues are deleted first."""
+    """Give the subscriber exactly `grant`. If `needs_clearing`, its queues are deleted first.
+
+    Without `password_hash`, the user's account is left as it is.
+    """
     if needs_clearing(management, name, grant):
         _clear(management, name)
     vhost = management.vhost
@@ -175,7 +182,9 @@ def save(
     limits = TRUSTED_USER_LIMITS if grant.is_trusted else DEFAULT_USER_LIMITS
     # This gives the permissions and exchanges. The account and its policies are set below.
     definitions = definitions_json.definitions(vhost, [user], passwords={})
-    definitions["users"] = [definitions_json.account(user, password_hash) | {"limits": limits}]
+    definitions["users"] = []
+    if password_hash:
+        definitions["users"] = [definitions_json.account(user, password_hash) | {"limits": limits}]
     definitions["policies"] = [
         {
             "name": POLICY_PREFIX + name,

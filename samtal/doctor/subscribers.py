@@ -16,18 +16,18 @@ from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import (
     SUBSCRIBER_SCOPE,
     TRUSTED_SCOPE,
-    Grant,
     SubscriberQueue,
 )
 from samtal.client import Client, Json
 from samtal.doctor.finding import Finding
+from samtal.integrations.excess_access import NO_ACCESS, read_allowed
 from samtal.integrations.subscriber_secrets import find_outdated
 
 
 def check_users(management: ManagementApi, client: Client) -> str:
     """Raise ClickException if another system has more access on RabbitMQ than Samtal grants it.
 
-    This can happen because revoking a system's access in Samtal does not change its RabbitMQ user.
+    This lasts only if the watcher is not running, or cannot change RabbitMQ's users.
     """
     grants = rabbitmq_subscribers.load_grants(management)
     if not grants:
@@ -36,20 +36,13 @@ def check_users(management: ManagementApi, client: Client) -> str:
         connections = client.get_once("access", "/connections")["items"]
     except click.ClickException:
         return "not checked: access does not answer"
-    # Compare the grants, and not just the names. A chair may have created a new connection under a
-    # revoked system's name, but that connection has neither events nor trust.
-    allowed = {
-        connection["name"]: Grant.of_connection(connection["scopes"], connection["events"])
-        for connection in connections
-        if not connection["suspended_at"]
-    }
-    no_access = Grant()
-    names = [name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, no_access))]
+    allowed = read_allowed(connections)
+    names = [name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, NO_ACCESS))]
     if names:
         commands = "; ".join(f"samtal subscriber remove {name}" for name in names)
         raise click.ClickException(
-            "a system has more access to the broker than it was granted. To keep the system, add "
-            f"it again. Otherwise run: {commands}"
+            "a system has more access to the broker than it was granted. The watcher takes that "
+            f"away within a minute. If this stays, read the watcher's log, or run: {commands}"
         )
     return "each has a connection"
 

@@ -12,6 +12,7 @@ from infra.config import Config
 from infra.localisation import clock
 from infra.programme.tree import ROOT
 from infra.security.scopes import CONNECTION_SCOPES
+from samtal.broker.rabbitmq_subscribers import SUBSCRIBER_SCOPE
 from samtal.client import Client, Json, Refused
 from samtal.integrations import event_types
 from samtal.terminal import stdout_console
@@ -71,8 +72,12 @@ def change(
     body = {"scopes": scopes or None, "events": events or None, "unit": unit, "secret": secret}
     _client(settings).call("access", "PATCH", f"/connections/{name}", body)
     click.echo(f"{name} was changed. Its earlier tokens end within a minute.", err=True)
-    if (scopes or events) and "events:read" in stored["scopes"] and not settings.embedded:
-        click.echo(f"If it has a broker user too, also run: samtal subscriber add {name}", err=True)
+    if (scopes or events) and SUBSCRIBER_SCOPE in stored["scopes"]:
+        click.echo(
+            "If it has lost access, the watcher narrows its broker user and deletes its queues. "
+            f"To give the broker user more, run: samtal subscriber add {name}",
+            err=True,
+        )
     if secret:
         print_credentials(settings, name, secret)
 
@@ -93,13 +98,11 @@ def list_connections() -> None:
 @command.command("revoke")
 @click.argument("name")
 def revoke_command(name: str) -> None:
-    """Revoke a system's access within a minute, and stop its webhook."""
+    """Revoke a system's access within a minute, with its webhook and its broker user."""
     settings = config.load()
     if not revoke(settings, name):
         raise _unknown(name)
     click.echo(f"{name} was revoked. Its calls end within a minute.")
-    if not settings.embedded:
-        click.echo(f"If it has a broker user too, run: samtal subscriber remove {name}")
 
 
 def save(

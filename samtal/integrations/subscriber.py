@@ -68,8 +68,8 @@ def command() -> None:
 @connection.SCOPE
 @click.option(
     "--unit",
-    help="Limit calls to this unit and below. The feeds are then refused, but queues still get the "
-    "events of all units.",
+    help="Limit calls to this unit and below. Only for a trusted system without events, because a "
+    "queue gets the events of all units.",
 )
 @click.option(
     "--max-events", type=click.IntRange(1), help=f"Limit of each queue. [default: {MAX_EVENTS}]"

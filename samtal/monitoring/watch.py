@@ -35,6 +35,7 @@ from samtal.doctor.finding import (
     list_needing_attention,
     state_of,
 )
+from samtal.integrations.excess_access import remove_excess_access
 from samtal.keys import certificate
 from samtal.monitoring.notifier import Notifier
 from samtal.monitoring.verify import verify_if_due
@@ -58,9 +59,10 @@ MAX_RETRY_SECONDS = 300
 def command(folder: Path | None) -> None:
     """Run the doctor's checks until stopped, and mail SAMTAL_OPERATOR_EMAIL when they change.
 
-    The status page and /health show the result. The command also renews the certificate, and runs
-    `samtal verify` every night. With FOLDER, it takes a backup there every night, and deletes those
-    older than 30 days. SAMTAL_BACKUP_MINUTES adds backups in between.
+    The status page and /health show the result. The command also renews the certificate, takes
+    revoked access from the broker's users, and runs `samtal verify` every night. With FOLDER, it
+    takes a backup there every night, and deletes those older than 30 days. SAMTAL_BACKUP_MINUTES
+    adds backups in between.
     """
     settings = config.load(decrypts=folder is not None)
     logging.setup(settings.log_level, settings.log_format, settings.replica, "watch")
@@ -145,6 +147,9 @@ class Watcher:
             back_up = partial(back_up_if_due, settings, folder)
             self._backup = WatcherJob(NIGHTLY_BACKUP, "backup", back_up)
         self._verification = WatcherJob(VERIFICATION, "services", partial(verify_if_due, settings))
+        self._revocation = WatcherJob(
+            "revocation", "broker", partial(remove_excess_access, settings)
+        )
         self._details = DetailedChecks()
         self._has_worked = False
         """Whether Samtal has been seen working, after which a failure is no longer a slow start."""
@@ -172,6 +177,7 @@ class Watcher:
         """Run the checks, start the jobs that are due, and return all current findings."""
         doctor_run = DoctorRun(self._settings)
         findings = doctor_run.check_essentials()
+        self._remove_excess_access(doctor_run, findings)
         if doctor_run.essentials_work:
             self._check_details_and_counters(doctor_run)
             self._has_worked = True
@@ -191,6 +197,12 @@ class Watcher:
             self._verification.start_if_due()
         elif self._verification.failures:  # A retry does not wait for the detailed checks.
             self._verification.start_if_due()
+
+    def _remove_excess_access(self, doctor_run: DoctorRun, findings: Sequence[Finding]) -> None:
+        """Start the job that narrows broker users. If it fails, the check "broker users" does."""
+        can_compare = "access" in doctor_run.running and state_of("broker", findings) != "failing"
+        if self._settings.broker_api and can_compare:
+            self._revocation.start_if_due()
 
     def _renew_certificate(self, findings: Sequence[Finding]) -> list[Finding]:
         """Start the renewal if it is due, and return the failures to report."""

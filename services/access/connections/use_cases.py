@@ -86,6 +86,7 @@ def create_connection(
             raise Conflict("connection_name_in_use", text, {"name": [text]})
         return CreatedConnection(stored, secret, is_new=False)
     connection = Connection(name=request.name, created_at=clock.now(), **values)
+    _check_queue_is_party_wide(connection)
     session.add(connection)
     take_over(session, caller, connection, request.name, "created")
     return CreatedConnection(connection, secret, is_new=True)
@@ -123,6 +124,7 @@ def change_connection(
         connection.events = joined_events
         connection.unit = unit
         record_change(session, caller, name, "changed")
+    _check_queue_is_party_wide(connection)
     if request.secret and digest(request.secret) != connection.secret_digest:
         _set_secret(session, caller, connection, request.secret)
     return connection
@@ -227,6 +229,16 @@ def _check_supplied_secret(caller: Caller, secret: str | None) -> None:
     is_chair = caller.person is not None
     if secret is not None and is_chair:
         raise invalid("secret", "Samtal generates the secret. Leave the field out.")
+
+
+def _check_queue_is_party_wide(connection: Connection) -> None:
+    has_queue = "broker:subscriber" in connection.scopes.split() and connection.events
+    if has_queue and connection.unit != ROOT:
+        raise invalid(
+            "unit",
+            "A queue gets the events of all units, so a subscriber to events needs the unit "
+            f"{ROOT}. For calls within one unit, add another connection.",
+        )
 
 
 def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:

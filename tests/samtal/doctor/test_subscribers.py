@@ -24,7 +24,16 @@ def management_with(answers: dict[str, list[dict[str, Any]]]) -> Mock:
 
 def test_broker_user_with_more_access_than_its_connection_is_named() -> None:
     events = ["campaign.area_assigned.v1", "campaign.conversation_logged.v2"]
-    names = ("atlas", "distrusted", "narrowed", "reused", "revoked", "suspended")
+    names = (
+        "atlas",
+        "distrusted",
+        "narrowed",
+        "reused",
+        "revoked",
+        "suspended",
+        "unit",
+        "unscoped",
+    )
     everyone = [users.subscriber(name, events, is_trusted=name == "distrusted") for name in names]
     definitions = definitions_json.definitions("/", everyone, {})
     management = management_with(
@@ -35,13 +44,15 @@ def test_broker_user_with_more_access_than_its_connection_is_named() -> None:
         }
     )
     granted = {"atlas": events, "distrusted": events, "narrowed": events[:1], "reused": []}
+    usual = {"scopes": [SUBSCRIBER_SCOPE], "events": events, "unit": "SE", "suspended_at": None}
     connections: list[dict[str, Any]] = [
-        {"name": name, "scopes": [], "events": granted[name], "suspended_at": None}
-        for name in granted
+        usual | {"name": name, "events": granted[name]} for name in granted
     ]
-    connections.append(
-        {"name": "suspended", "scopes": [], "events": events, "suspended_at": "2026-05-04T12:00Z"}
-    )
+    connections += [
+        usual | {"name": "suspended", "suspended_at": "2026-05-04T12:00Z"},
+        usual | {"name": "unit", "unit": "1280"},
+        usual | {"name": "unscoped", "scopes": ["events:read"]},
+    ]
     client = Mock(get_once=Mock(return_value={"items": connections}))
     commands = f"run: {'; '.join(f'samtal subscriber remove {name}' for name in names[1:])}$"
     with pytest.raises(click.ClickException, match=commands):

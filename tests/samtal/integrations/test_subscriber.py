@@ -11,6 +11,7 @@ from unittest.mock import Mock, patch
 from urllib.parse import urlsplit
 from uuid import uuid4
 
+import click
 import jwt
 import pika
 import pytest
@@ -27,8 +28,10 @@ from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
 from samtal.doctor.subscribers import subscriber_findings
 from samtal.integrations import connection as connections
+from samtal.integrations.excess_access import remove_excess_access
 from samtal.integrations.subscriber import command
 from samtal.keys.rotate_keys import lock_out_subscribers
+from samtal.monitoring import watch
 from tests.conftest import System
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
@@ -368,6 +371,89 @@ def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: O
     operator.management.delete("permissions", VHOST, "osprey")
     assert read_settings(operator.says("add", "osprey").stdout) == settings
     assert operator.bindings("osprey") == {"conversation_logged"}
+
+
+def test_watcher_removes_the_user_of_a_system_that_was_revoked_over_the_api(
+    operator: Operator, real: System, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    settings = operator.add("sparrow")
+    operator.publish("conversation_logged", 2)
+    connection = connect(settings)
+    connection.channel().basic_consume("sparrow", Mock())
+    assert real.call("DELETE", "access", "/connections/sparrow").ok
+    # The doctor's checks would need the databases. Access answers, whatever else is down.
+    doctor_run = Mock(running=["access"], essentials_work=False, check_essentials=list)
+    monkeypatch.setattr(watch, "DoctorRun", Mock(return_value=doctor_run))
+    watcher = watch.Watcher(operator.load_settings(), None)
+    monkeypatch.setattr(watcher, "_client", Mock())
+
+    watcher.run_round()
+
+    management = operator.management
+    eventually(lambda: not rabbitmq_subscribers.is_subscriber(management, "sparrow"), "it is gone")
+    with pytest.raises(AMQPConnectionError):
+        connection.sleep(30)
+    check_refused(settings)
+    assert not management.get("queues", VHOST, "sparrow")
+
+
+def test_narrowed_connection_loses_its_waiting_events_and_keeps_the_rest_of_its_access(
+    operator: Operator,
+) -> None:
+    settings = operator.add("swift", "--max-events", "7", events=f"{LOGGED},{HELD}")
+    operator.publish("activity_held", 2)
+    connection = connect(settings)
+    assert connection.channel().basic_get("swift")[2] == b"0"
+    operator.connection("change", "swift", "--events", f"{LOGGED},{PLANNED}")
+
+    remove_excess_access(operator.load_settings())
+
+    with pytest.raises(AMQPConnectionError):
+        connection.sleep(30)
+    assert operator.bindings("swift") == {"conversation_logged"}
+    assert rabbitmq_subscribers.load_limits(operator.management)["swift"] == 7
+    operator.publish("conversation_logged", 1)
+    assert take_message(settings) == b"0"
+    with connect(settings) as connection:
+        assert connection.channel().basic_get("swift") == (None, None, None)
+
+
+def test_system_that_is_no_longer_trusted_cannot_declare_queues(operator: Operator) -> None:
+    settings = operator.add("starling", "--trusted")
+    operator.connection("change", "starling", "--scope", "events:read broker:subscriber")
+
+    remove_excess_access(operator.load_settings())
+
+    assert operator.bindings("starling") == {"conversation_logged"}
+    with connect(settings) as connection, pytest.raises(ChannelClosedByBroker):
+        connection.channel().queue_declare("starling.own", durable=True)
+
+
+def test_subscriber_within_its_grant_keeps_its_connection_and_events(operator: Operator) -> None:
+    settings = operator.add("stork")
+    operator.publish("conversation_logged", 1)
+    with connect(settings) as connection:
+        remove_excess_access(operator.load_settings())
+        assert connection.channel().basic_get("stork")[2] == b"0"
+
+
+def test_nothing_is_taken_away_while_access_does_not_answer(operator: Operator) -> None:
+    settings = operator.add("snipe")
+    with patch.dict(operator._env, SAMTAL_ACCESS_ADDRESS=f"127.0.0.1:{free_ports(1)[0]}"):
+        without_access = operator.load_settings()
+    with pytest.raises(click.ClickException, match="access does not answer"):
+        remove_excess_access(without_access)
+    connect(settings).close()
+
+
+def test_subscriber_to_events_cannot_be_limited_to_a_unit(operator: Operator) -> None:
+    refusal = operator.says("add", "tern", "--events", LOGGED, "--unit", "1280", ok=False)
+    assert "events of all units" in refusal.stderr
+    assert "tern" not in operator.says("list").stdout + operator.connection("list")
+    operator.add("tern")
+    assert "events of all units" in operator.says("add", "tern", "--unit", "1280", ok=False).stderr
+    assert connections.find(operator.load_settings(), "tern")["unit"] == "SE"
+    operator.says("add", "teal", "--trusted", "--unit", "1280")
 
 
 @pytest.fixture

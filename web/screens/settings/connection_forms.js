@@ -206,13 +206,11 @@ export function replaceSecret({ name, suspended_at }) {
 }
 
 /** @param {Connection} connection */
-export function revoke({ name, scopes }) {
+export function revoke({ name }) {
   const confirmLabel = t("connections.revoke");
-  // A connection with this scope may also have a RabbitMQ user, which only the operator can remove, so the texts say so.
-  const brokerNote = scopes.includes("events:read") ? ` ${t("connections.broker_user", { name })}` : "";
-  const message = t("connections.revoke_about") + brokerNote;
+  const message = t("connections.revoke_about");
   return confirmAndMutate({ title: `${confirmLabel}: ${name}`, message, confirmLabel }, async () => {
     await remove("/access/connections/{name}", { path: { name } });
-    return { successMessage: t("connections.revoked", { name }) + brokerNote };
+    return { successMessage: t("connections.revoked", { name }) };
   });
 }

@@ -141,7 +141,8 @@ class ConnectionEntrypoints(AccessBase):
         check_can_sign(self.settings.secrets)
         with self.database.transaction() as session:
             token = goal_exports.token_for(session, self.tokens, authorization)
-        return goal_exports.fetch(f"{self.settings.url('metrics')}/{file_name}", query, token)
+        response = goal_exports.fetch(f"{self.settings.url('metrics')}/{file_name}", query, token)
+        return RawResponse(response.content, response.headers["Content-Type"], response.status_code)
 
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:

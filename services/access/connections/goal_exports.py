@@ -15,7 +15,6 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Unauthorized, Unavailable
 from infra.security import context
 from infra.security.auth import Tokens
-from infra.transport.http import RawResponse
 from services.access.connections import oauth
 
 TIMEOUT_SECONDS = 50
@@ -35,7 +34,7 @@ def token_for(session: Session, tokens: Tokens, authorization: str) -> str:
     return str(reply.body["access_token"])
 
 
-def fetch(url: str, query: Mapping[str, str], token: str) -> RawResponse:
+def fetch(url: str, query: Mapping[str, str], token: str) -> requests.Response:
     """Return the response of metrics, which is the whole file or the reason for a refusal."""
     headers = {
         "Authorization": f"Bearer {token}",
@@ -43,7 +42,6 @@ def fetch(url: str, query: Mapping[str, str], token: str) -> RawResponse:
     }
     try:
         # The file is not streamed, because a spreadsheet might take half a file for a whole one.
-        response = requests.get(url, query, headers=headers, timeout=TIMEOUT_SECONDS)
+        return requests.get(url, query, headers=headers, timeout=TIMEOUT_SECONDS)
     except OSError:
         raise Unavailable("metrics does not answer. Try again in a few seconds.") from None
-    return RawResponse(response.content, response.headers["Content-Type"], response.status_code)

@@ -1,5 +1,6 @@
 """The rows of the goals' exports: one for each goal of a unit, and of every unit below it."""
 
+from collections.abc import Callable
 from typing import Any
 
 from infra.database import Database
@@ -8,7 +9,6 @@ from infra.programme.counters import SHARES, Kind
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import Node, Tree
 from infra.security.caller import Caller
-from infra.transport.http import exports
 from services.metrics.goals import departures
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import get_goal
@@ -27,7 +27,7 @@ UNITS_PER_PAGE = 20
 
 def page_reader(
     database: Database, tree: Tree, caller: Caller, top_unit: str, period: Period
-) -> exports.Read:
+) -> Callable[[str | None], Page[list[Any]]]:
     """Return a function that reads one page of rows. Its cursor is an index into the units."""
     tree.check_known(top_unit)
     units = tree.subtree(top_unit)

@@ -30,7 +30,7 @@ COMMANDS = {
     "check-mail": "Send a test message.",
     "mailbox": "Print the newest messages of the local mailbox.",
     "goals": "Print the goals as a table.",
-    "logs": "Follow one request through the logs of all services.",
+    "logs": "Find a request, a report or a unit in the logs.",
     "dead-letters": "List, retry or discard events that failed.",
     "verify": "Compare the counters with the records.",
     "rebuild": "Rebuild the counters from the event feeds.",

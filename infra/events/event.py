@@ -27,6 +27,7 @@ import msgspec
 
 from infra.core.errors import DecodeError
 from infra.localisation import clock
+from infra.observability.record_log import Record
 
 CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")
 
@@ -102,6 +103,10 @@ class DomainEvent:
     @classmethod
     def routing_key(cls) -> str:
         return routing_key(cls.type())
+
+    def log_record(self) -> Record | None:
+        """Return what the log says about the event's record, once the event is committed."""
+        return None
 
     def data(self) -> dict[str, Any]:
         """Return the event's payload, leaving out fields that are None."""

@@ -24,6 +24,7 @@ from infra.events.event import DomainEvent, Event
 from infra.events.feed_table import FEED, HEAD
 from infra.formats import json
 from infra.localisation import clock
+from infra.observability import record_log
 from infra.observability.correlation_ids import split_into_lines
 from infra.security import context
 from infra.security.context import NOTHING, Context
@@ -126,6 +127,7 @@ def _log_committed(session: Session) -> None:
         return
     ids_by_class: dict[type[DomainEvent], list[str | None]] = defaultdict(list)
     for _savepoint, with_origins in session.info[APPENDED]:
+        record_log.note(event.log_record() for event, _ in with_origins)
         for event, origin in with_origins:
             if not event.event_anonymous:
                 ids_by_class[type(event)].append(origin.correlation_id)

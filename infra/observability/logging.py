@@ -1,7 +1,7 @@
 """Logs: one JSON line per event, or readable text on a terminal. They hold no personal data.
 
 Every line has timestamp, level, event, service and replica. Lines of a request or an event also
-have its correlation_id, causation_id, caller and unit. Each event is explained in
+have its correlation_id, causation_id, caller and caller_unit. Each event is explained in
 samtal/monitoring/log_events.csv.
 """
 
@@ -80,7 +80,7 @@ def _add_context(
         "correlation_id": about.correlation_id,
         "causation_id": about.causation_id,
         "caller": about.logged_as,
-        "unit": about.unit,
+        "caller_unit": about.unit,
         **line,
     }
     return {name: value for name, value in fields.items() if value is not None}

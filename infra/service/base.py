@@ -50,6 +50,7 @@ from infra.service.dependencies import (
 )
 from infra.service.gauges import Gauges, read_common_gauges
 from infra.service.job_monitor import JobMonitor, JobsReport
+from infra.service.record_log import RecordLog
 from infra.service.route_monitor import RouteMonitor, RoutesReport
 from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
 from infra.service.timers import timer
@@ -138,6 +139,7 @@ class Service(DeadLetters, UnitAccess):
     gauges = Gauges()  # The values for Prometheus.
     job_monitor = JobMonitor()  # The faults of the background jobs.
     route_monitor = RouteMonitor()  # The routes that keep failing.
+    record_log = RecordLog()  # Logs what became of reports, joins and completions.
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()

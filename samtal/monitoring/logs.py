@@ -14,9 +14,11 @@ from samtal.terminal import progress
 
 HIDDEN_FIELDS = {
     "timestamp", "level", "event", "service", "replica",
-    "correlation_id", "correlation_ids", "causation_id", "exception",
+    "correlation_id", "correlation_ids", "causation_id", "exception", "totals",
 }  # fmt: skip
 COLOURS = {"warning": "yellow", "error": "red"}
+
+MAX_SHOWN_IDS = 3
 
 PAUSE_SECONDS = 2.0
 CHUNK_BYTES = 2**16
@@ -34,18 +36,19 @@ def command() -> None:
 @click.argument("files", nargs=-1, type=click.Path(exists=True, dir_okay=False))
 @click.option("--text", "as_text", is_flag=True, help="Print text, as on a terminal.")
 def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
-    """Show the log lines for one request from all services.
+    """Show the log lines from all services for one request, conversation report or unit.
 
-    ID is the X-Request-Id of the response, or a correlation id from the log. Without FILES, the
-    command reads standard input. The lines are sorted by when the logged work began. The command
-    prints JSON unless the output is a terminal.
+    ID is the X-Request-Id of the response, a correlation id from the log, a report's id or a unit's
+    code. Without FILES, the command reads standard input. The lines are sorted by when the logged
+    work began. The command prints JSON unless the output is a terminal.
     """
     lines = _read_files(files, request_id) if files else _read_input(request_id)
     has_matches = False
     for line in lines:
         has_matches = True
         if as_text or sys.stdout.isatty():
-            click.secho(format_line(line), fg=COLOURS.get(line.get("level", "")))
+            text = format_line(line) if _is_of_request(line, request_id) else _format_record(line)
+            click.secho(text, fg=COLOURS.get(line.get("level", "")))
         else:
             click.echo(orjson.dumps(line))
     if not has_matches:
@@ -91,7 +94,7 @@ def _empty_input_error(request_id: str) -> click.ClickException:
 
 
 def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
-    """Yield the request's parsed log lines, ignoring any prefix added by a log collector."""
+    """Yield the parsed log lines that have the id, ignoring any prefix added by a log collector."""
     for text in lines:
         if request_id.encode() not in text:
             continue
@@ -99,9 +102,24 @@ def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
             line = orjson.loads(text[text.find(b"{") :])
         except orjson.JSONDecodeError:
             continue
-        ids = [line.get("correlation_id"), line.get("causation_id")]
-        if request_id in ids + line.get("correlation_ids", []):
+        if _is_of_request(line, request_id) or _is_about(line, request_id):
             yield line
+        # Of a summary, show only the totals that concern the report or the unit.
+        elif totals := [total for total in line.get("totals", []) if _is_about(total, request_id)]:
+            yield line | {"totals": totals}
+
+
+def _is_of_request(line: Line, request_id: str) -> bool:
+    ids = [line.get("correlation_id"), line.get("causation_id"), *line.get("correlation_ids", [])]
+    return request_id in ids
+
+
+def _is_about(fields: Line, id_or_code: str) -> bool:
+    return id_or_code in [
+        fields.get("unit"),
+        fields.get("report_id"),
+        *fields.get("report_ids", []),
+    ]
 
 
 def _by_time(lines: list[Line]) -> list[Line]:
@@ -116,9 +134,25 @@ def _by_time(lines: list[Line]) -> list[Line]:
 def format_line(line: Line) -> str:
     """Format a log line for a terminal, adding advice to warnings and errors."""
     time, service, event = (str(line.get(name, "")) for name in ("timestamp", "service", "event"))
-    details = " ".join(
-        f"{name}={value}" for name, value in line.items() if name not in HIDDEN_FIELDS
-    )
+    details = _format_fields(line)
+    for total in line.get("totals", []):
+        details += f"\n    {_format_fields(total)}"
     log_event = LOG_EVENTS.get(event)
     advice = log_event.action if log_event and line.get("level") != "info" else ""
     return f"{time[11:23]}  {service:<10}  {event:<22}  {details}" + (advice and f"\n    {advice}")
+
+
+def _format_record(line: Line) -> str:
+    """Format a line that was found by its report or unit, with its date and its request's id."""
+    if request_id := line.get("correlation_id"):
+        line = line | {"request": request_id}
+    return f"{line.get('timestamp', '')[:10]} {format_line(line)}"
+
+
+def _format_fields(fields: Line) -> str:
+    shown = {name: value for name, value in fields.items() if name not in HIDDEN_FIELDS}
+    if ids := shown.get("report_ids"):
+        shown["report_ids"] = ",".join(ids[:MAX_SHOWN_IDS])
+        if len(ids) > MAX_SHOWN_IDS:
+            shown["report_ids"] += ",…"
+    return " ".join(f"{name}={value}" for name, value in shown.items())

@@ -1,7 +1,8 @@
 """The declaration of a route, and the checks that HTTP and RPC both apply to a request."""
 
 import re
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import KW_ONLY, dataclass
 from functools import cached_property
 from typing import Any, Literal
@@ -10,7 +11,7 @@ from marshmallow import ValidationError
 
 from infra.core.errors import Forbidden, Invalid, Problem, TooLarge, invalid
 from infra.formats import json
-from infra.observability import refusals
+from infra.observability import record_log, refusals
 from infra.security import context
 from infra.security.caller import Caller
 from infra.security.scopes import STABLE_ONLY
@@ -98,6 +99,8 @@ class Route:
     needs_recent_passkey: bool = False
     """Whether a person must have confirmed their identity recently, usually with a passkey."""
     change_log_retention: ChangeLog = None
+    logs_refused: record_log.DescribeSent | None = None
+    """Picks the values of a refused request that the log gets, from its body and its URL."""
 
     @cached_property
     def path_variables(self) -> list[str]:
@@ -146,6 +149,17 @@ class Route:
         if self.body is not None:
             loaded["body"] = load_dataclass(self.body, body, ignore_unknown=self.ignores_unknown)
         return loaded
+
+    @contextmanager
+    def logging_refusal(self, path_values: Mapping[str, Any], body: Any) -> Iterator[None]:
+        """Log the request's record if the `with` block raises, and the route has `logs_refused`."""
+        try:
+            yield
+        except Exception as error:
+            if self.logs_refused:
+                sent = {**(body if isinstance(body, dict) else {}), **path_values}
+                record_log.log_refusal(self.logs_refused, sent, error)
+            raise
 
     def describe_refusal(self, problem: Problem) -> dict[str, Any]:
         """Return the log fields that say why a request to this route was refused."""

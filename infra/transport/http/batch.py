@@ -24,6 +24,7 @@ from marshmallow.validate import Length
 
 from infra.core.errors import Invalid, Problem, Unavailable
 from infra.database.idempotent_create import CreateResult
+from infra.observability import record_log
 from infra.observability.refusals import describe_refusal
 from infra.transport.api.event_wait import EventWait
 from infra.validation.batch_results import BatchResponse, Result
@@ -107,11 +108,16 @@ Store = Callable[[LoadedItems[Item]], Sequence[CreateResult[Any]]]
 
 
 def store_items(
-    cls: type[Item], items: Sequence[Any], store: Store[Item], wait: EventWait
+    cls: type[Item],
+    items: Sequence[Any],
+    store: Store[Item],
+    wait: EventWait,
+    logs_refused: record_log.DescribeSent | None = None,
 ) -> BatchResponse:
     """Validate each item as a `cls`, and store the batch one part at a time.
 
     `store` must commit the items that remain valid in a part, and return their outcomes in order.
+    `logs_refused` picks the values of a rejected item that the log gets.
     """
     results: list[Result] = []
     problems: dict[int, Problem] = {}
@@ -127,6 +133,8 @@ def store_items(
     if late_indexes and _is_safe_to_resend(items, results):
         raise Unavailable(problems[late_indexes[0]].detail)
     _log_rejected(cls, list(problems.values()))
+    if logs_refused:
+        record_log.note(_describe_rejected(logs_refused, items, problems))
     statuses = Counter(result.status for result in results)
     return BatchResponse(
         results=results,
@@ -226,6 +234,15 @@ def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
         merged.code = code
         merged.missing_scope = alike[0].missing_scope
         log.info("items_rejected", count=count, **describe_refusal(merged, [cls]))
+
+
+def _describe_rejected(
+    describe: record_log.DescribeSent, items: Sequence[Any], problems: Mapping[int, Problem]
+) -> Iterator[record_log.Record]:
+    for index, problem in problems.items():
+        item = items[index]
+        if record := describe(item if isinstance(item, dict) else {}):
+            yield record.ended_by(problem)
 
 
 def _id_of(item: object) -> UUID | None:

@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 from infra.core.errors import Problem
 from infra.database import Created
 from infra.database.paging import Page
+from infra.observability.record_log import DescribeSent
 from infra.security.caller import Caller
 from infra.security.context import Client
 from infra.transport.api.admission import Admission
@@ -50,6 +51,7 @@ def http(
     handler_authorises: tuple[str, ...] = (),
     needs_recent_passkey: bool = True,
     change_log_retention: ChangeLog = "long",
+    logs_refused: DescribeSent | None = None,
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
@@ -76,6 +78,7 @@ def http(
         handler_authorises=handler_authorises,
         needs_recent_passkey=needs_recent_passkey,
         change_log_retention=change_log_retention,
+        logs_refused=logs_refused,
     )
     return lambda function: _expose(function, _with_type_hints(route, function, response, max_body))
 
@@ -179,11 +182,13 @@ class HttpEntrypoint(HttpRequestHandler):
         with self.admission.admit(route, len(body)) as pause:
             query = single_values(request) if route.query else {}
             headers = decoded_headers(request) if route.headers else {}
-            arguments = request.path_values | route.load(caller, query, headers, parse_body(body))
-            if parameters is not None:
-                arguments["parameters"] = parameters
-            if caller is not None:
-                self.container.service_cls.check_caller(self.resources.database, caller)
-            client = None if caller else Client(client_address(request))
-            result = run_worker(self, (), arguments, caller=caller, client=client, pause=pause)
+            sent = parse_body(body)
+            with route.logging_refusal(request.path_values, sent):
+                arguments = request.path_values | route.load(caller, query, headers, sent)
+                if parameters is not None:
+                    arguments["parameters"] = parameters
+                if caller is not None:
+                    self.container.service_cls.check_caller(self.resources.database, caller)
+                client = None if caller else Client(client_address(request))
+                result = run_worker(self, (), arguments, caller=caller, client=client, pause=pause)
             return response_to(request, result, route.response)

@@ -134,9 +134,10 @@ class RpcEntrypoint(Entrypoint):
             caller.check_resource(arguments.values())
             http_headers = {name.lower(): text for name, text in _texts(parts, "headers").items()}
             route.check_headers(http_headers)
-            arguments |= route.load(caller, _texts(parts, "query"), http_headers, parts["body"])
-            self.container.service_cls.check_caller(self.resources.database, caller)
-            result = run_worker(self, (), arguments, caller=caller, pause=pause)
+            with route.logging_refusal(arguments, parts["body"]):
+                loaded = route.load(caller, _texts(parts, "query"), http_headers, parts["body"])
+                self.container.service_cls.check_caller(self.resources.database, caller)
+                result = run_worker(self, (), arguments | loaded, caller=caller, pause=pause)
             if isinstance(result, RawResponse) and isinstance(result.body, bytes):
                 return result.body
             return as_json(result, route.response)

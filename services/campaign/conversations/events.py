@@ -3,6 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from infra.observability.record_log import Outcome, Record
 from infra.programme.vocabulary import ARENAS
 from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from services.campaign.events import CampaignEvent
@@ -22,15 +23,26 @@ class ConversationEvent(CampaignEvent):
     count: ConversationCount
     campaign_id: UUID | None = None
 
+    def _as_record(self, outcome: Outcome) -> Record:
+        return Record(
+            "conversation", outcome, self.unit, self.conversation_id, self.held_on, self.count
+        )
+
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationLogged(ConversationEvent, subject="conversation/{conversation_id}"):
     """A volunteer reported `count` conversations, held on one day in one unit."""
 
+    def log_record(self) -> Record:
+        return self._as_record("counted")
+
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationVoided(ConversationEvent, subject="conversation/{conversation_id}"):
     """A conversation report was voided. The fields repeat the report's values."""
+
+    def log_record(self) -> Record:
+        return self._as_record("voided")
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -13,10 +13,13 @@ from infra.core.ids import new_id
 from infra.database import Created
 from infra.database.paging import Page, page
 from infra.localisation import clock
+from infra.observability import record_log
+from infra.observability.record_log import Record
 from infra.programme.tree import Tree
 from infra.validation.fields import IsoDate, NewId, StrictInt
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
+from services.campaign.conversations import log_records
 from services.campaign.conversations.events import Arena
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import lock_phone
@@ -77,7 +80,9 @@ def log_conversation(
         [report],
         check_limits=lambda checked_report: _check_limits(session, checked_report),
     )
-    created = outcome.result()
+    record = Record("conversation", "refused", report.unit, report.id, report.held_on, report.count)
+    with record_log.concerning(record):  # The request itself names no unit.
+        created = outcome.result()
     unit_name = tree.check_known(created.value.unit).name
     logged = LoggedOwnConversation(**vars(describe_report(created.value)), unit_name=unit_name)
     return Created(logged, is_new=created.is_new)
@@ -119,10 +124,11 @@ def get_voidable_report(
     if conversation is None or conversation.logged_by != str(member.id):
         raise NotFound("You have no such report. Choose one from your list.")
     if conversation.voided_at is None and not _is_recent(conversation.held_on):
-        raise Conflict(
-            "conversation_too_old",
-            f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.",
-        )
+        with record_log.concerning(log_records.of_stored_void(conversation)):
+            raise Conflict(
+                "conversation_too_old",
+                f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.",
+            )
     return conversation
 
 

@@ -1,4 +1,4 @@
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, select
@@ -6,6 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import bool_filter, equality_filters, subtree_condition
+from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security import context
 from services.campaign.conversations.models import Conversation
@@ -47,9 +48,15 @@ def export_rows(session: Session, tree: Tree, query: ConversationsQuery) -> Page
 
 
 def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[bool]]:
-    return [
+    conditions = [
         subtree_condition(Conversation.unit, tree, query.unit),
         Conversation.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *equality_filters(Conversation, query, "arena", "campaign_id", "workplace"),
         bool_filter(Conversation.voided_at.is_not(None), query.voided),
     ]
+    if query.logged_from:
+        conditions.append(Conversation.logged_at >= clock.local_midnight(query.logged_from))
+    if query.logged_to and query.logged_to < date.max:
+        day_after = query.logged_to + timedelta(days=1)
+        conditions.append(Conversation.logged_at < clock.local_midnight(day_after))
+    return conditions

@@ -4,6 +4,8 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from marshmallow import ValidationError
+
 from infra.core.ids import new_id
 from infra.database.idempotent_create import CreateResult
 from infra.domain.person_references import PersonReference
@@ -145,6 +147,16 @@ class ExportQuery(ReportFilters):
 class ConversationsQuery(ReportFilters, Paging):
     voided: QueryBool | None = None
     """Only voided reports if true, and only those that count if false."""
+    logged_from: Annotated[date | None, IsoDate()] = None
+    """Only reports that arrived on this day or later, whichever day they are about."""
+    logged_to: Annotated[date | None, IsoDate()] = None
+    """Only reports that arrived on this day or earlier."""
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        if self.logged_from and self.logged_to and self.logged_to < self.logged_from:
+            message = "The day is before `logged_from`. Use that day or a later one."
+            raise ValidationError(message, "logged_to")
 
 
 def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[str]:

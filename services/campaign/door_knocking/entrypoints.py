@@ -31,6 +31,7 @@ from infra.validation.schema import EmptyRequest, from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.schemas import AreaAssignmentResponse
+from services.campaign.conversations import log_records
 from services.campaign.conversations.permissions import (
     canvass_start,
     check_reference,
@@ -196,6 +197,7 @@ class DoorKnockingEntrypoints(Service):
             body.items,
             lambda part: queue.store_part(part.valid, len(part.items)),
             self.event_wait,
+            log_records.of_phone_item,
         )
         # A revoked token is not refused, because a page that is closing could not send again.
         with self.database.read_only() as session:

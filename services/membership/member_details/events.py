@@ -22,6 +22,7 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from infra.observability.record_log import Record
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, StrictInt, UnitCode
 from infra.validation.partial_dates import PartialDate
@@ -74,6 +75,9 @@ class MemberJoined(MembershipEvent, subject="member/{member_id}"):
     imported: bool | None = None
     imported_on: date | None = None
     confirmed_at: datetime | None = None
+
+    def log_record(self) -> Record:
+        return Record("join", "counted", self.unit)
 
 
 @dataclass(frozen=True, kw_only=True)

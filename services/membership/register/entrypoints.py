@@ -59,6 +59,7 @@ from services.membership.register import (
     corrections,
     departure_undo,
     departures,
+    log_records,
     movers,
     moves,
     rejoining,
@@ -103,6 +104,7 @@ class RegisterEntrypoints(EntrypointsBase):
         in_stable_api=True,
         needs_recent_passkey=False,
         change_log_retention="short",
+        logs_refused=log_records.of_sent,
     )
     def join(
         self, session: Session, tree: LockedTree, vault: Vault, body: MemberRequest
@@ -167,7 +169,11 @@ class RegisterEntrypoints(EntrypointsBase):
             raise Forbidden("The demo takes no lists of people. Start an empty installation.")
         # `store_items` validates the items, and passes them to `_join_part` in small parts.
         return store_items(
-            MemberRequest, body.items, partial(self._join_part, vault), self.event_wait
+            MemberRequest,
+            body.items,
+            partial(self._join_part, vault),
+            self.event_wait,
+            log_records.of_sent,
         )
 
     def _join_part(

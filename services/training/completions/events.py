@@ -2,6 +2,7 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
+from infra.observability.record_log import Record
 from infra.validation.fields import UnitCode
 from services.training.courses.models import CourseKind
 from services.training.events import TrainingEvent
@@ -35,6 +36,9 @@ class CourseCompleted(CompletionEvent, subject="session/{session_id}"):
     events, and subtract 1 for each `course_completion_voided`.
     """
 
+    def log_record(self) -> Record:
+        return Record("completion", "counted", self.unit)
+
 
 @dataclass(frozen=True, kw_only=True)
 class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
@@ -45,6 +49,9 @@ class CourseCompletionVoided(CompletionEvent, subject="session/{session_id}"):
     This event is published again, with the same `completion_id`, if the completion is restored
     and voided once more.
     """
+
+    def log_record(self) -> Record:
+        return Record("completion", "voided", self.unit)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -40,7 +40,8 @@ def test_request_is_traced_through_all_services(system: System) -> None:
     assert first["event"] == "request_answered"
     assert first["status"] == 201
     assert first["caller"] == "test"
-    assert first["unit"] == "SE"
+    assert first["caller_unit"] == "SE"
+    assert "unit" not in first
     assert first["route"] == "/units"
     assert first["ms"] > 0
     assert committed["event"] == "events_committed"

@@ -102,6 +102,14 @@ def test_error_keeps_its_type_and_names_the_field(
     assert NAME not in error.value + callee.membership.log.read_text(encoding="utf-8")
 
 
+def test_record_of_a_call_is_logged(callee: Callee, membership: Any) -> None:
+    membership.join(**joining())
+    refusal(membership.join, **joining(email=NAME))
+    lines = callee.logged("record_processed")[-2:]
+    assert [line["outcome"] for line in lines] == ["counted", "refused"]
+    assert [line["unit"] for line in lines] == ["1280", "1280"]
+
+
 def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
     member = membership.join(**joining(personal_number="19811218-9876"))
     error = refusal(membership.join, **joining(personal_number="19811218-9876"))

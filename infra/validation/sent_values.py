@@ -1,0 +1,58 @@
+"""Picks the values of a refused request that may be logged.
+
+A caller can put anything in any field, so only well-formed ids, codes, dates and numbers pass.
+"""
+
+import re
+from datetime import date, datetime
+from typing import TypeVar
+from uuid import UUID
+
+from marshmallow import ValidationError, fields
+
+from infra.localisation import clock
+from infra.validation.fields import HEX_ID, Code, Id, IsoDate, IsoDateTime, StrictInt
+
+LONG_NUMBER = re.compile(r"(?:\d-*){10}|^(?:\d-*){8,9}$")
+"""Ten digits anywhere in a code, or eight alone, could be a personal or a telephone number."""
+
+FIRST_DAY = date(2015, 1, 1)
+"""An earlier day could be a date of birth."""
+
+MAX_NUMBER = 9999
+
+Value = TypeVar("Value")
+
+
+def unit_code(sent: object) -> str | None:
+    code = _load(Code(), sent)
+    if code is None or LONG_NUMBER.search(code) or HEX_ID.match(code):
+        return None
+    return code
+
+
+def record_id(sent: object) -> UUID | None:
+    return sent if isinstance(sent, UUID) else _load(Id(), sent)
+
+
+def day(sent: object) -> date | None:
+    return _load(IsoDate(FIRST_DAY), sent)
+
+
+def day_of_instant(sent: object) -> date | None:
+    instant: datetime | None = _load(IsoDateTime(), sent)
+    # The last year is left out, because its end cannot be converted to every time zone.
+    if instant is None or not FIRST_DAY.year <= instant.year < date.max.year:
+        return None
+    return clock.day_of(instant)
+
+
+def number(sent: object) -> int | None:
+    return _load(StrictInt(0, MAX_NUMBER), sent)
+
+
+def _load(field: fields.Field[Value], sent: object) -> Value | None:
+    try:
+        return field.deserialize(sent)
+    except ValidationError:
+        return None

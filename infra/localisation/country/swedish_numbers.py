@@ -15,8 +15,12 @@ from infra.localisation import clock
 MODULE = "se.personnummer"
 PATTERN = r"[0-9]{6,8}[\s\u2010-\u2015\u2212\-+]{0,3}[0-9]{4}\Z"
 ADVICE = "Write it as YYYYMMDD-NNNN or YYMMDD-NNNN, with a real birth date and check digit."
+MONTH_AND_DAY = r"(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])"
+COORDINATION_MONTH_AND_DAY = r"(?:0\d|1[0-2])(?:[678]\d|9[01])"
+"""In a coordination number, an unknown month is 00, and an unknown day is 60."""
+
 IN_TEXT = re.compile(
-    r"(?<!\d)(?:\d\d)?(\d\d(?:0[1-9]|1[0-2])(?:[06][1-9]|[1278]\d|[39][01]))[ +-]?(\d{4})(?!\d)"
+    rf"(?<!\d)(?:\d\d)?(\d\d(?:{MONTH_AND_DAY}|{COORDINATION_MONTH_AND_DAY}))[ +-]?(\d{{4}})(?!\d)"
 )
 PERSONAL_NUMBER = re.compile(r"([0-9]{2})?([0-9]{6})([-+]?)([0-9]{4})")
 DASHES = re.compile("[\u2010-\u2015\u2212]")

@@ -23,6 +23,8 @@ from infra.localisation.country.contact_detection import find_contact_details
         ("9001010017", "personal_number"),
         ("199001010017", "personal_number"),
         ("900161-0014", "personal_number"),
+        ("7012602392", "personal_number"),
+        ("700061-2395", "personal_number"),
     ],
 )
 def test_each_kind_of_contact_detail_is_detected(text: str, found: str) -> None:

@@ -56,6 +56,7 @@ class SavedIndex(NamedTuple):
     unit: str
     identified_by: str | None
     was_pseudonymised: bool
+    had_personal_number: bool = False
 
 
 class Removals(TypedDict):
@@ -163,6 +164,7 @@ def _as_saved(index: ErasedIndex) -> SavedIndex:
         unit=index.unit,
         identified_by=index.identified_by,
         was_pseudonymised=index.was_pseudonymised,
+        had_personal_number=index.had_personal_number,
     )
 
 

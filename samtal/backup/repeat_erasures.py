@@ -9,6 +9,7 @@ which turns a saved index into one that matches the restored data.
 """
 
 from datetime import date
+from itertools import starmap
 from uuid import UUID
 
 from cryptography.fernet import InvalidToken
@@ -140,8 +141,9 @@ def _add_erased_indexes(session: Session, removals: Removals, converter: BlindIn
             unit=saved.unit,
             identified_by=saved.identified_by,
             was_pseudonymised=saved.was_pseudonymised,
+            had_personal_number=saved.had_personal_number,
         )
-        for saved in map(SavedIndex._make, removals["indexes"])
+        for saved in starmap(SavedIndex, removals["indexes"])
     ]
     insert_ignore(session, ErasedIndex, indexes)
 

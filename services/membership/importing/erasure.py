@@ -139,4 +139,8 @@ def _same_details_condition(session: Session, member: Member) -> ColumnElement[b
     name_words = session.scalars(select(NameWord.blind_index).filter_by(member_id=member.id))
     if name_index := _combine(name_words):
         matches.append(rejected_condition & (ImportRow.name_index == name_index))
-    return or_(False, *matches)
+    same_details_condition = or_(False, *matches)
+    if number := member.personal_number_index:
+        # Relatives can share a name and a phone, but not a personal number.
+        same_details_condition &= (ImportRow.personal_number_index == number).is_not(False)
+    return same_details_condition

@@ -33,7 +33,7 @@ from services.membership.joining.prospects.use_cases import (
     register_prospect,
     set_personal,
 )
-from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.name_words import first_name_of, fold_name
 from services.membership.member_details.vault import Vault
 
 MAX_PROSPECTS_PER_CONTACT = 5
@@ -81,8 +81,7 @@ def _lock_by_email_and_first_name(
 def _has_email_and_first_name(personal: ProspectData, request: InterestRequest) -> bool:
     # The blind index would make two mailboxes equal if one has "ß" where the other has "ss".
     has_email = (personal.get("email") or "").lower() == (request.email or "").lower()
-    first_name = fold_name(personal.get("name") or "").split()[:1]
-    return has_email and first_name == fold_name(request.name).split()[:1]
+    return has_email and first_name_of(personal.get("name")) == first_name_of(request.name)
 
 
 def has_same_name(vault: Vault, prospect: Prospect, request: InterestRequest) -> bool:

@@ -16,7 +16,7 @@ from infra.programme.tree import ROOT
 from infra.security import context
 from services.membership.member_details.birth_dates import birth_date_of
 from services.membership.member_details.member import Member
-from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.name_words import first_name_of, fold_name
 from services.membership.member_details.vault import PersonalData, Vault
 
 NUMBER_INDEXES = ("personal_number_index", "member_number_index")
@@ -32,7 +32,7 @@ not allowed to see.
 """
 
 
-LIKELY_INDEXES = ("email_index", "phone_index", "name_birth_index")
+LIKELY_INDEXES = ("email_index", "phone_index", "name_birth_index", "first_name_index")
 """The blind index columns where an equal value suggests, but does not prove, a duplicate.
 
 Families share contact details, and names are not unique.
@@ -77,6 +77,7 @@ def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes |
         "email": email,
         "phone": phone,
         "name_birth": f"{name}/{born}" if isinstance(born, date) else None,
+        "first_name": first_name_of(name),
         "member_number": person.get("member_number"),
     }
     return {

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.chunks import in_chunks
 from infra.database import Base, insert_all, insert_ignore
-from services.membership.member_details.name_words import fold_name, typed_words, words_of_name
+from services.membership.member_details.name_words import first_name_of, words_of_name
 from services.membership.member_details.vault import Vault
 
 SHORT_PREFIX = 2
@@ -46,9 +46,7 @@ def blind_indexes_of_name(vault: Vault, name: str) -> set[bytes]:
 
 def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
     """Hash the whole first name, to tell apart relatives who share an e-mail address."""
-    first = fold_name(name).partition(" ")[0]
-    # "Anna-Karin" is two words. They come as a set, so sort them to get the same hash every time.
-    return vault.index("first_name", " ".join(sorted(typed_words(first))))
+    return vault.index("first_name", first_name_of(name))
 
 
 def blind_index_of_prefix(vault: Vault, word: str) -> bytes:

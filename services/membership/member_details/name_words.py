@@ -38,6 +38,17 @@ def typed_words(text: str) -> set[str]:
     return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
 
 
+def first_name_of(name: str | None) -> str:
+    """Return the first name without case and accents, or "" if there is no name.
+
+    Relatives share e-mail addresses and telephone numbers, so two records that have one in common
+    are the same person only if this value is equal too.
+    """
+    first = fold_name(name or "").partition(" ")[0]
+    # "Anna-Karin" is two words. They come as a set, so sort them to get the same value every time.
+    return " ".join(sorted(typed_words(first)))
+
+
 def words_of_name(name: str) -> set[str]:
     """Return the words of a stored name in every spelling that should match it."""
     spellings = {fold_name(variant) for variant in {name, name.translate(JOINERS)}}

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.contracts.recipients import RecipientsResponse
 from infra.database import Base, upsert_all
+from infra.domain.organisation.units import load_tree
 from infra.programme.tree import KINDS, Tree, check_open_unit
 from infra.validation.fields import UnitCode
 from services.membership.member_details.formats import Email
@@ -119,7 +120,19 @@ def erase_contact_addresses(session: Session, member: Member, can_access: UnitAc
 
     Only units that the caller can access are changed. Otherwise an officer could remove any unit's
     address by registering a fake member with that address and erasing them.
+
+    A unit keeps the address if one of its current members has it too, except if the erased member
+    is pseudonymised, and may be in danger.
     """
+    tree = load_tree(session)
+    is_pseudonymised = member.status == "member"
+    sharers = (
+        select(Member.unit)
+        .filter_by(email_index=member.email_index)
+        .where(Member.current_condition())
+    )
     units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
     for unit in filter(can_access, units.all()):
-        delete_contact_address(session, unit)
+        sharers_units = session.scalars(sharers).all()
+        if is_pseudonymised or not any(tree.within(home, unit) for home in sharers_units):
+            delete_contact_address(session, unit)

@@ -13,7 +13,6 @@ from sqlalchemy import ColumnElement, Select, and_, exists, select
 from sqlalchemy.orm import Session
 
 from infra.database.job_records import take_batch
-from infra.database.queries import subtree_condition
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
@@ -91,26 +90,11 @@ def _erase_automatically(session: Session, tree: Tree, vault: Vault, member: Mem
     """Erase a member whose retention period has passed.
 
     A unit may use the member's e-mail address as its contact address. `erase_records` deletes that
-    in each unit for which `can_access` is true, and uses the argument for nothing else here.
+    in each unit for which `can_access` is true, and uses the argument for nothing else here. It is
+    kept if another unit's officer entered it in the member's record, which may be fake.
     """
-    loses_address = partial(_loses_contact_address, session, tree, member)
+    loses_address = partial(is_trusted_in, tree, member.identified_by)
     erase_records(session, vault, member, can_access=loses_address, is_automatic=True)
-
-
-def _loses_contact_address(session: Session, tree: Tree, member: Member, unit: str) -> bool:
-    """Return whether to delete the unit's contact address, which is the erased member's e-mail.
-
-    It is kept if another unit's officer entered it in the member's record, which may be fake, or if
-    a current member of the unit has the same e-mail address.
-    """
-    if not is_trusted_in(tree, member.identified_by, unit):
-        return False
-    shared_condition = exists().where(
-        Member.email_index == member.email_index,
-        Member.current_condition(),
-        subtree_condition(Member.unit, tree, unit),
-    )
-    return not session.scalar(select(shared_condition))
 
 
 def _expired_members(session: Session, tree: Tree) -> Select[Member]:

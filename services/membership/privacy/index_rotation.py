@@ -44,7 +44,7 @@ from services.membership.roles.nominees import Nomination
 INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
     Member: ("digest", *IDENTIFYING_INDEXES, *LIKELY_INDEXES),
     ErasedIndex: ("blind_index",),
-    Prospect: ("digest", "email_index", "phone_index", "mailbox_index"),
+    Prospect: ("digest", "email_index", "phone_index", "mailbox_index", "first_name_index"),
     InterestSubmission: ("person_index",),
     Application: (
         "email_index",

@@ -21,6 +21,9 @@ from infra.database import Database, migrate
 from infra.database.needed_columns import read_columns
 from infra.localisation import clock
 from infra.security.encryption import Cipher
+from services.membership.member_details.index_keys import blind_index_of_keys
+from services.membership.member_details.name_index import blind_index_of_first_name
+from services.membership.member_details.vault import Vault
 from tests.infra.database.format_1 import create_format_1, create_format_2
 from tests.infra.database.schemas import differences
 from tests.infra.database.urls import database_url
@@ -328,3 +331,20 @@ def test_screened_copy_of_an_import_gets_its_new_parts(register: Stored) -> None
         "sheets": [sheet | {"comments": []}],
         "similar_rows": [],
     }
+
+
+def test_stored_people_get_the_index_of_their_first_name(open_format: Open) -> None:
+    stored = open_format("membership", create_format_2)
+    keys = ["01" * 32, "02" * 32]
+    stored.add("blind_key", sealed=CIPHER.encrypt({"keys": keys}))
+    stored.add("unit", code="A", kind="party")
+    member = add_member(stored, personal=CIPHER.encrypt({"name": "Anna-Karin Berg"}))
+    erased = add_member(stored)
+    named = stored.add("prospect", unit="A", personal=CIPHER.encrypt({"name": "ANNA-KARIN"}))
+    nameless = stored.add("prospect", unit="A", personal=CIPHER.encrypt({"name": None}))
+
+    stored.upgrade(KEY)
+
+    expected = blind_index_of_first_name(Vault(CIPHER, blind_index_of_keys(keys)), "Anna-Karin")
+    assert dict(stored.read("member", "id first_name_index")) == {member: expected, erased: None}
+    assert dict(stored.read("prospect", "id first_name_index")) == {named: expected, nameless: None}

@@ -241,21 +241,21 @@ def test_token_gives_prospect_to_sender_and_not_to_relative(session: Session, va
 
 
 @pytest.mark.parametrize("is_former", [False, True])
-def test_all_prospects_with_the_address_follow_the_member(
+def test_own_prospects_follow_the_member_but_a_relatives_stays(
     session: Session, vault: Vault, is_former: bool
 ) -> None:
     if is_former:
         leave(session, register(session, vault).id)
-    for changes in ({}, {"name": "Bo Öberg"}, {"unit": "0180"}, {"name": "Åsis"}):
+    for changes in ({}, {"name": "Bo Öberg"}, {"unit": "0180"}, {"name": "Åsa", "unit": "1280"}):
         show_interest(session, vault, **changes)
     show_interest(session, vault, email="other@example.se")
     form = Form(session, vault)
     form.confirm()
     form.approve()
     (member,) = members(session)
-    assert published(session, "prospect_linked") == (4 if is_former else 3)
+    assert published(session, "prospect_linked") == (3 if is_former else 2)
     prospects = session.execute(select(Prospect.member_id, Prospect.personal.is_(None))).all()
-    assert [*map(tuple, prospects)].count((member.id, True)) == len(prospects) - 1
+    assert [*map(tuple, prospects)].count((member.id, True)) == len(prospects) - 2
 
 
 def test_form_stores_birth_date_address_gender_and_union(session: Session, vault: Vault) -> None:
@@ -497,7 +497,9 @@ def test_pseudonymising_an_invented_member_erases_no_prospect_elsewhere(
 ) -> None:
     show_interest(session, vault, unit=unit)
     with context.use_context(context.NOTHING.of("registrar", "1280")):
-        pseudonymise(session, lock_tree(session), vault, register(session, vault, name="Bo Bulvan"))
+        pseudonymise(
+            session, lock_tree(session), vault, register(session, vault, name="Åsa Bulvan")
+        )
     assert bool(session.scalar(select(Prospect.personal))) == is_kept
 
 

@@ -17,8 +17,10 @@ from services.membership.joining.applications.models import (
 from services.membership.joining.applications.schemas import KnownMember
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.joining.prospects.queries import without_members
+from services.membership.joining.prospects.same_person import same_first_name_condition
 from services.membership.member_details.matches import blocks_registration
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import blind_index_of_first_name
 from services.membership.member_details.name_words import fold_name
 from services.membership.member_details.vault import Vault
 
@@ -89,22 +91,19 @@ def find_member_for_registrar(
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
     """Lock and return the prospect records that describe the applicant, earliest first.
 
-    A prospect matches by e-mail address. But Eva may have left only her phone number in the
-    interest form. Her browser then sends that form's token when she joins, so a prospect also
-    matches by the token together with the first name.
+    A prospect matches by e-mail address and first name. But Eva may have left only her phone number
+    in the interest form. Her browser then sends that form's token when she joins, and the token
+    takes the place of the e-mail address.
     """
     email_index = blind_index_of_email(vault, details)
     candidate_condition = Prospect.email_index == email_index
     if details["interest_token"]:
         candidate_condition |= _only_source_condition(bytes.fromhex(details["interest_token"]))
-    query = select(Prospect).where(candidate_condition, Prospect.personal.is_not(None))
-    candidates = session.scalars(query.order_by(Prospect.id).with_for_update()).all()
-    prospects = [
-        prospect
-        for prospect in candidates
-        if prospect.email_index == email_index
-        or _have_same_first_name(_decrypt_name(vault, prospect.personal), details["name"])
-    ]
+    name_condition = same_first_name_condition(blind_index_of_first_name(vault, details["name"]))
+    query = select(Prospect).where(
+        candidate_condition, name_condition, Prospect.personal.is_not(None)
+    )
+    prospects = session.scalars(query.order_by(Prospect.id).with_for_update()).all()
     # Clients choose prospects' ids, so leave out any prospect that has a member's id.
     own_ids = without_members(session, [prospect.id for prospect in prospects])
     own = (prospect for prospect in prospects if prospect.id in own_ids)
@@ -124,10 +123,6 @@ def _only_source_condition(token_digest: bytes) -> ColumnElement[bool]:
     )
     # `confirmed` means that an officer or a petition signature has also registered the person.
     return Prospect.id.in_(prospect_of_form) & ~other_forms_condition & ~Prospect.confirmed
-
-
-def _have_same_first_name(name: str, other_name: str) -> bool:
-    return fold_name(name).split()[:1] == fold_name(other_name).split()[:1]
 
 
 def _decrypt_name(vault: Vault, personal: bytes | None) -> str:

@@ -31,7 +31,7 @@ from services.membership.joining.prospects.asks import RecruitmentContact, repla
 from services.membership.joining.prospects.models import PERSONAL_FIELDS, Prospect
 from services.membership.joining.prospects.queries import (
     check_prospect,
-    find_members_by_contact,
+    find_same_members,
     list_prospects_to_contact,
     without_members,
 )
@@ -63,8 +63,8 @@ class ProspectEntrypoints(EntrypointsBase):
     ) -> Created[Prospect]:
         """Register a person who agreed to be contacted.
 
-        If the unit has an open prospect with the same e-mail address or phone number, that prospect
-        is reused. Always use the `id` from the response.
+        If the unit has an open prospect with the same first name, and the same e-mail address or
+        phone number, that prospect is reused. Always use the `id` from the response.
 
         Callers without `membership:read` always get a new prospect, so they cannot find out who is
         already registered.
@@ -72,10 +72,10 @@ class ProspectEntrypoints(EntrypointsBase):
         may_reuse = "membership:read" in self.caller.scopes
         created = use_cases.register_prospect(session, tree, body, vault, may_reuse=may_reuse)
         prospect = created.value
-        # The list of prospects hides anybody who has a member's e-mail address or phone number. By
-        # registering Anna's number and then reading the list, a caller learns that she is a member.
-        # So the registration goes into her access log.
-        revealed_ids = [*find_members_by_contact(session, tree, prospect)]
+        # The list of prospects hides members. By registering Anna's name and number and then
+        # reading the list, a caller learns that she is a member. So the registration goes into her
+        # access log.
+        revealed_ids = [*find_same_members(session, tree, prospect)]
         if prospect.id != body.id:
             # The response reveals which existing prospect has these contact details.
             revealed_ids.append(prospect.id)
@@ -143,9 +143,9 @@ class ProspectEntrypoints(EntrypointsBase):
         log = partial(log_access, session, who=self.caller.subject, purpose=headers.purpose)
         if provided_fields(body).keys() & PERSONAL_FIELDS:
             log(members=[prospect.id], what="patch")
-        if body.email or body.phone:
+        if provided_fields(body).keys() & {"name", "email", "phone"}:
             # As in `register_prospect`, the caller can now tell whether a member has these details.
-            revealed_ids = find_members_by_contact(session, self.unit_tree(session), prospect)
+            revealed_ids = find_same_members(session, self.unit_tree(session), prospect)
             log(members=revealed_ids, what="duplicate")
         revision = corrections.prospect_revision(prospect)
         return from_attributes(

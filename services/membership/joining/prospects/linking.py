@@ -31,7 +31,15 @@ ClaimedProspects = dict[UUID, UUID | None]
 """Maps a prospect's id to the id of the member who has claimed it, or to None if it is free."""
 
 CLEARED_ON_JOINING = dict.fromkeys(
-    ("declined_on", "personal", "email_index", "phone_index", "mailbox_index", "invited_by")
+    (
+        "declined_on",
+        "personal",
+        "email_index",
+        "phone_index",
+        "mailbox_index",
+        "first_name_index",
+        "invited_by",
+    )
 )
 
 

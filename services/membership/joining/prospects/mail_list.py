@@ -5,7 +5,7 @@ Anybody can enter an e-mail address in the public form, for many units and in va
 message, and one withdrawal covers every unit.
 """
 
-from sqlalchemy import ColumnElement, exists, func, or_, select
+from sqlalchemy import ColumnElement, exists, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import AudienceRequest
@@ -15,6 +15,7 @@ from infra.programme.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestSubmission, Prospect
 from services.membership.joining.prospects.queries import to_contact_condition
 from services.membership.joining.prospects.retention import delete_prospect
+from services.membership.joining.prospects.same_person import same_first_name_condition
 from services.membership.joining.prospects.use_cases import blind_index_of_mailbox
 from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.member import Member
@@ -56,9 +57,10 @@ def mail_list_condition(
 
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
-    """Erase every prospect with this e-mail address, and block resubscribing for a period.
+    """Erase the person's prospects in every unit, and block resubscribing for a period.
 
-    Unverified prospects with a variant of the address (see `mailbox_of`) are erased too.
+    Their unverified prospects with a variant of the address (see `mailbox_of`) are erased too.
+    Relatives with the same address are kept, but leave the list, so that the mailbox gets no more.
     """
     session.add(
         FormAttempt(
@@ -66,12 +68,25 @@ def withdraw_consent(session: Session, prospect: Prospect) -> None:
             expires_at=clock.now() + RETENTION.withdrawn_consents,
         )
     )
-    query = select(Prospect.id).where(
+    same_person_condition = same_first_name_condition(prospect.first_name_index)
+    query = select(Prospect, same_person_condition).where(
         Prospect.mailbox_index == prospect.mailbox_index,
         or_(Prospect.email_index == prospect.email_index, ~_CONFIRMED_CONDITION),
     )
-    for prospect_id in session.scalars(query.order_by(Prospect.id).with_for_update()).all():
-        delete_prospect(session, prospect_id)
+    sharing = session.execute(query.order_by(Prospect.id).with_for_update(of=Prospect)).all()
+    for other, is_same_person in sharing:
+        if is_same_person:
+            delete_prospect(session, other.id)
+        else:
+            _take_off_list(session, other)
+
+
+def _take_off_list(session: Session, prospect: Prospect) -> None:
+    prospect.has_unverified_email = True
+    forms = update(InterestSubmission).filter_by(prospect_id=prospect.id)
+    session.execute(
+        forms.values(wants_mail=False, confirmed_at=None, confirmed_notice_version=None)
+    )
 
 
 def has_withdrawn_consent(session: Session, vault: Vault, email: str | None) -> bool:

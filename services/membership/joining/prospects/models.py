@@ -98,7 +98,8 @@ class Prospect(Base):
     # A prospect from the interest form was also registered by an officer, or by signing a petition.
     # Withdrawing the form then keeps the prospect. This is unrelated to a form's `confirmed_at`.
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # The e-mail address comes only from the interest form, so mailings need a confirmed form.
+    # The e-mail address comes only from the interest form, or a relative has unsubscribed it.
+    # Mailings then need a confirmed form.
     has_unverified_email: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The encrypted ProspectData, until the prospect joins or is erased.
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
@@ -107,6 +108,7 @@ class Prospect(Base):
     email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     phone_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     mailbox_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    first_name_index: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     @hybrid_property
     def from_public_form(self) -> bool:

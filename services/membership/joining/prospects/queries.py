@@ -5,7 +5,7 @@ from functools import cache
 from typing import cast
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, false, or_, select
+from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
@@ -18,6 +18,10 @@ from services.membership.joining.prospects.models import (
     PERSONAL_FIELDS,
     Prospect,
     ProspectData,
+)
+from services.membership.joining.prospects.same_person import (
+    same_as_member_condition,
+    same_first_name_condition,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.member_details.member import Member
@@ -81,42 +85,22 @@ def list_prospects_to_contact(
     return page(session, statement, order, query, ascending=True)
 
 
-def find_members_by_contact(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
-    """Return the ids of members who have the prospect's e-mail or phone.
+def find_same_members(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
+    """Return the ids of the members who are the same person as the prospect.
 
     Only the prospect's unit and its sub-units are searched.
     """
-    blind_indexes = {
-        Member.email_index: prospect.email_index,
-        Member.phone_index: prospect.phone_index,
-    }
-    same_details_condition = or_(
-        false(),
-        *(
-            column == blind_index
-            for column, blind_index in blind_indexes.items()
-            if blind_index is not None
-        ),
+    same_contact_condition = or_(
+        Member.email_index == Prospect.email_index, Member.phone_index == Prospect.phone_index
     )
+    query = select(Member.id).join_from(Prospect, Member, same_contact_condition)
     return session.scalars(
-        select(Member.id).where(
-            same_details_condition, subtree_condition(Member.unit, tree, prospect.unit)
+        query.where(
+            Prospect.id == prospect.id,
+            same_first_name_condition(Member.first_name_index),
+            subtree_condition(Member.unit, tree, prospect.unit),
         )
     ).all()
-
-
-def shared_contact_details_condition(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: some member has the prospect's e-mail or phone.
-
-    The member must also satisfy the given conditions. One shared detail is enough, so that an
-    expelled member who has a new phone number is still recognised, and is not asked to join. As a
-    side effect, a member's relative can match too.
-    """
-    # Use two subqueries, so that each can use its own index.
-    return or_(
-        exists().where(Member.email_index == Prospect.email_index, *conditions),
-        exists().where(Member.phone_index == Prospect.phone_index, *conditions),
-    )
 
 
 def to_contact_condition() -> ColumnElement[bool]:
@@ -138,7 +122,7 @@ def _known_member_condition() -> ColumnElement[bool]:
     """
     home = aliased(Unit)
     parent = aliased(Unit)
-    return shared_contact_details_condition(
+    return same_as_member_condition(
         home.code == Member.unit,
         parent.code == home.parent,
         # The member's unit and the units above it, such as an association, its branch and district.

@@ -19,10 +19,8 @@ from services.membership.joining.prospects.models import (
     InterestSubmission,
     Prospect,
 )
-from services.membership.joining.prospects.queries import (
-    shared_contact_details_condition,
-    without_members,
-)
+from services.membership.joining.prospects.queries import without_members
+from services.membership.joining.prospects.same_person import same_as_member_condition
 from services.membership.member_details.contact_flags import delete_flags
 from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import erase_prospect_names
@@ -44,6 +42,7 @@ ERASED_VALUES: Mapping[str, object] = {
     "email_index": None,
     "phone_index": None,
     "mailbox_index": None,
+    "first_name_index": None,
     "invited_by": None,
 }
 
@@ -82,13 +81,13 @@ def erase_prospects(session: Session, member_id: UUID) -> None:
 
 
 def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccessCheck) -> None:
-    """Delete prospects in the caller's units who have the member's e-mail or phone.
+    """Delete prospects in the caller's units who are the same person as the member.
 
     The list of people to contact hides prospects who match a member. Without this deletion, they
     would reappear in the list once the member is erased.
     """
     query = select(Prospect.id, Prospect.unit).where(
-        shared_contact_details_condition(Member.id == member_id)
+        same_as_member_condition(Member.id == member_id)
     )
     prospects = [row.id for row in session.execute(query) if can_access(row.unit)]
     _erase(session, prospects, status=DELETED)

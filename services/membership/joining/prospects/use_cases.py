@@ -28,10 +28,11 @@ from services.membership.joining.prospects.models import (
     Prospect,
     ProspectData,
 )
+from services.membership.joining.prospects.same_person import same_first_name_condition
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.name_index import replace_prospect_name
-from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.name_words import first_name_of
 from services.membership.member_details.request_details import union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
@@ -87,7 +88,7 @@ def _renew_same_person(
     if session.get(Prospect, request.id) is not None:
         # The id is taken, so `create_one` decides whether this is a replay or a conflict.
         return None
-    same_person = _lock_same_person(session, vault, requested)
+    same_person = _lock_same_person(session, requested)
     if same_person is None:
         return None
     _check_registration(session, tree, request)
@@ -136,7 +137,9 @@ def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) 
 def set_personal(vault: Vault, prospect: Prospect, personal: ProspectData) -> None:
     email = personal.get("email")
     phone = personal.get("phone")
+    first_name = first_name_of(personal.get("name"))
     prospect.personal = vault.encrypt(personal)
+    prospect.first_name_index = vault.index("first_name", first_name) if first_name else None
     prospect.email_index = vault.index("email", email.casefold()) if email else None
     prospect.phone_index = vault.index("phone", phone) if phone else None
     prospect.mailbox_index = blind_index_of_mailbox(vault, email)
@@ -167,11 +170,8 @@ def _personal_part(request: ProspectRequest) -> ProspectData:
     }
 
 
-def _lock_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
-    """Lock and return the unit's undecided prospect with the same e-mail or phone, if any.
-
-    Relatives can share contact details, so a prospect with a different first name is not a match.
-    """
+def _lock_same_person(session: Session, requested: Prospect) -> Prospect | None:
+    """Lock and return the unit's undecided prospect who is the same person, if any."""
     contact_conditions = []
     if requested.email_index is not None:
         contact_conditions.append(Prospect.email_index == requested.email_index)
@@ -185,13 +185,9 @@ def _lock_same_person(session: Session, vault: Vault, requested: Prospect) -> Pr
         Prospect.unit == requested.unit,
         Prospect.status.in_(OPEN_STATUSES),
         or_(*contact_conditions),
+        same_first_name_condition(requested.first_name_index),
     )
-    first_name = _first_name(vault, requested)
-    for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
-        # If either has no name, the contact details alone decide.
-        if first_name is None or _first_name(vault, prospect) in (first_name, None):
-            return prospect
-    return None
+    return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
 
 def _merge_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
@@ -211,6 +207,7 @@ def _merge_registration(vault: Vault, prospect: Prospect, requested: Prospect) -
     prospect.email_index = requested.email_index or prospect.email_index
     prospect.phone_index = requested.phone_index or prospect.phone_index
     prospect.mailbox_index = requested.mailbox_index or prospect.mailbox_index
+    prospect.first_name_index = requested.first_name_index or prospect.first_name_index
     prospect.invited_by = prospect.invited_by or requested.invited_by
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
     prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
@@ -222,8 +219,3 @@ def _merge_registration(vault: Vault, prospect: Prospect, requested: Prospect) -
 
 def decrypt_personal(vault: Vault, prospect: Prospect) -> ProspectData:
     return vault.decrypt_as(ProspectData, prospect.personal or b"")
-
-
-def _first_name(vault: Vault, prospect: Prospect) -> str | None:
-    name = decrypt_personal(vault, prospect).get("name")
-    return fold_name(name).split()[0] if name else None

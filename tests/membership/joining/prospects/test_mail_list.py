@@ -204,3 +204,18 @@ def test_form_cannot_list_a_withdrawn_mailbox_again(session: Session, vault: Vau
     assert listed(session) == []
     on_paper = enter(session, vault)
     assert listed(session) == [on_paper.id]
+
+
+def test_withdrawal_keeps_relatives_but_stops_mail_to_them(session: Session, vault: Vault) -> None:
+    asa = enter(session, vault)
+    enter(session, vault, name="Bo Öberg")
+    show_interest(session, vault, name="Cia Öberg")
+    confirm_all(session, vault)
+
+    apply_withdrawals(session, vault, [withdrawal_of(asa)])
+    confirm_all(session, vault)
+
+    to_call = list_prospects_to_contact(session, lock_tree(session), ProspectsQuery(unit="SE"))
+    names = {vault.decrypt(prospect.personal or b"")["name"] for prospect in to_call.items}
+    assert names == {"Bo Öberg", "Cia Öberg"}
+    assert listed(session) == []

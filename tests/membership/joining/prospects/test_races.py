@@ -107,12 +107,14 @@ def test_two_replicas_delete_different_prospects(small_postgresql: Database, vau
 
 
 def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vault: Vault) -> None:
-    found = [create_prospect(small_postgresql, vault, unit="0003") for _ in range(6)]
+    found = [create_prospect(small_postgresql, vault, unit="0003") for _ in range(5)]
+    create_prospect(small_postgresql, vault, unit="0003", name="Karin")
     waiting = create_prospect(
         small_postgresql, vault, unit="0001", email="kvar@example.se", phone=None
     )
     requests = [
-        join_request(unit="0003", prospect_id=prospect.id, joined_on=DAY) for prospect in found[:5]
+        join_request(name="Karin Berg", unit="0003", prospect_id=prospect.id, joined_on=DAY)
+        for prospect in found
     ]
     with small_postgresql.transaction() as session:
         tree = locked_tree(session)

@@ -171,10 +171,10 @@ def test_erasing_member_removes_personal_data_from_linked_prospect(
 def test_prospects_matching_member_are_deleted_only_in_permitted_units(
     database: Database, vault: Vault
 ) -> None:
-    same = create_prospect(database, vault, phone=None)
-    other = create_prospect(database, vault, email=None)
-    elsewhere = create_prospect(database, vault, unit="0114", phone=None)
-    member = create_member(database, vault)
+    same = create_prospect(database, vault, name="Karin", phone=None)
+    other = create_prospect(database, vault, name="Karin", email=None)
+    elsewhere = create_prospect(database, vault, name="Karin", unit="0114", phone=None)
+    member = create_member(database, vault, name="Karin Berg")
     values = {"blind_index": vault.index("email", "nyfiken@example.se")}
 
     with database.transaction() as session:

@@ -322,7 +322,7 @@ def test_expelled_member_is_not_listed_as_prospect(membership: Client, told: Row
     membership.post("/members", {**member, "id": EXCLUDED, "phone": "070-998 11 22"})
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
     assert membership.post(f"/members/{EXCLUDED}/leave", leaving)[0] == 200
-    prospect = post_prospect(membership, unit="2580", **told)
+    prospect = post_prospect(membership, unit="2580", name="Utesluten", **told)
 
     for status in ("", "&status=registered"):
         listed = membership.get(f"/prospects?unit=2580&limit=500{status}")["items"]

@@ -28,6 +28,7 @@ from tests.support.typed_requests import request_of
 pytestmark = pytest.mark.slow
 
 DAY = date(2024, 6, 1)
+NAME = "Karin Berg"
 
 
 def listed_ids(database: Database, unit: str = "SE", status: str | None = None) -> list[UUID]:
@@ -47,7 +48,9 @@ def former(
     """
     with database.transaction() as session:
         tree = lock_tree(session)
-        member = join(session, tree, join_request(email=None, phone=None, unit=unit), vault).value
+        member = join(
+            session, tree, join_request(name=NAME, email=None, phone=None, unit=unit), vault
+        ).value
         end_membership(
             session,
             locked(session, Member, member.id),
@@ -93,7 +96,7 @@ def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) ->
 def test_prospect_matching_former_member_is_not_listed(
     database: Database, vault: Vault, column: str, value: str, reason: str
 ) -> None:
-    create_prospect(database, vault, email="Nyfiken@Example.se")
+    create_prospect(database, vault, name=NAME, email="Nyfiken@Example.se")
     other = create_prospect(database, vault, email="annan@example.se", phone=None)
     assert len(listed_ids(database)) == 2
 
@@ -106,7 +109,7 @@ def test_prospect_matching_former_member_is_not_listed(
 def test_phone_number_is_never_matched_against_email_address(
     database: Database, vault: Vault
 ) -> None:
-    prospect = create_prospect(database, vault)
+    prospect = create_prospect(database, vault, name=NAME)
 
     former(database, vault, "email_index", "0701234567", "exclusion")
 
@@ -117,7 +120,7 @@ def test_phone_number_is_never_matched_against_email_address(
 def test_prospect_is_listed_if_formerly_member_of_another_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    prospect = create_prospect(database, vault)
+    prospect = create_prospect(database, vault, name=NAME)
 
     former(database, vault, "email_index", "nyfiken@example.se", "exclusion", "0114")
 
@@ -131,7 +134,7 @@ def test_prospect_is_hidden_if_formerly_member_of_sub_unit(
     with database.transaction() as session:
         request = unit_request("1280-rosengard", "association", "1280")
         register_unit(session, lock_tree(session), request)
-    create_prospect(database, vault, unit=unit)
+    create_prospect(database, vault, name=NAME, unit=unit)
     assert len(listed_ids(database)) == 1
 
     former(database, vault, "phone_index", "0701234567", "unpaid", "1280-rosengard")

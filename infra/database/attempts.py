@@ -10,6 +10,7 @@ from sqlalchemy import LargeBinary, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import TooManyRequests
+from infra.database.clock_leaps import due_condition, misdated_condition
 from infra.database.columns import Base, BigKey, UtcDateTime
 from infra.database.locks import advisory_lock_by_hash
 from infra.localisation import clock
@@ -67,6 +68,7 @@ def check_attempts(session: Session, digest: bytes, limit: int) -> None:
     advisory_lock_by_hash(session, digest[:7])
     query = select(func.count(), func.min(Attempt.expires_at))
     query = query.where(Attempt.digest == digest, Attempt.expires_at > now)
+    query = query.where(~misdated_condition(Attempt.expires_at))
     used, free_at = session.execute(query).one()
     if used >= limit:
         seconds = math.ceil((free_at - now).total_seconds())
@@ -83,4 +85,4 @@ def record_attempt(session: Session, digest: bytes, period: timedelta) -> None:
 
 
 def delete_expired_attempts(session: Session) -> None:
-    session.execute(delete(Attempt).where(Attempt.expires_at <= clock.now()))
+    session.execute(delete(Attempt).where(due_condition(Attempt.expires_at)))

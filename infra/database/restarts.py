@@ -14,6 +14,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.config import Config
 from infra.database import Base, Database, UtcDateTime
+from infra.database.clock_leaps import misdated_condition
 from infra.localisation import clock
 
 MIN_CRASHES = 3
@@ -43,7 +44,10 @@ def record_start(database: Database, settings: Config) -> None:
     now = clock.now()
     place = _place(database, settings)
     with suppress(SQLAlchemyError), database.transaction() as session:
-        session.execute(delete(ProcessStart).where(ProcessStart.started_at < now - KEPT))
+        old_condition = ProcessStart.started_at < now - KEPT
+        session.execute(
+            delete(ProcessStart).where(old_condition | misdated_condition(ProcessStart.started_at))
+        )
         row = session.get(ProcessStart, place)
         if row is None:
             row = ProcessStart(place=place, crashes=0)

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Invalid, invalid
 from infra.database import Base, UtcDateTime
+from infra.database.clock_leaps import misdated_condition
 from infra.localisation import clock
 from infra.validation.text_fields import PatternText
 
@@ -48,7 +49,8 @@ class MailedCode(Base):
 
     @classmethod
     def open_condition(cls) -> ColumnElement[bool]:
-        return (cls.attempts < MAX_ATTEMPTS) & (cls.sent_at > clock.now() - LIFETIME)
+        recent_condition = (cls.sent_at > clock.now() - LIFETIME) & ~misdated_condition(cls.sent_at)
+        return (cls.attempts < MAX_ATTEMPTS) & recent_condition
 
     def code(self, keyed_hash: KeyedHash) -> str:
         """Compute the code, such as `0123 4567 8901`, from the row's id. It is not stored."""

@@ -24,6 +24,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import DecodeError
 from infra.database import Base, UtcDateTime, insert_ignore
+from infra.database.clock_leaps import due_condition
 from infra.events.event import Event, decode
 from infra.events.feed_table import Entry
 from infra.localisation import clock
@@ -146,7 +147,7 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
     """Return the ids of the dead letters that are due for a retry, most overdue first."""
     query = (
         select(DeadLetter.id)
-        .where(DeadLetter.subscription == subscription, DeadLetter.retry_at <= clock.now())
+        .where(DeadLetter.subscription == subscription, due_condition(DeadLetter.retry_at))
         .order_by(DeadLetter.retry_at)
         .limit(limit)
     )
@@ -157,7 +158,7 @@ def lock(session: Session, dead_letter_id: UUID, *, only_if_due: bool) -> DeadLe
     """Lock and return a dead letter, or None if it is gone or, with `only_if_due`, not due."""
     query = select(DeadLetter).where(DeadLetter.id == dead_letter_id)
     if only_if_due:
-        query = query.where(DeadLetter.retry_at <= clock.now())
+        query = query.where(due_condition(DeadLetter.retry_at))
     return session.scalars(query.with_for_update()).one_or_none()
 
 

@@ -8,6 +8,9 @@ from infra.programme.current import PROGRAMME
 
 TIME_ZONE = ZoneInfo(PROGRAMME.country.time_zone)
 
+MAX_AHEAD = timedelta(days=2)
+"""No retry, lease or rate limit lasts this long, so a later one comes from a wrong clock."""
+
 
 def now() -> datetime:
     return datetime.now(UTC)

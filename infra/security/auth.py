@@ -18,6 +18,7 @@ import jwt
 
 from infra.config.secrets import Secrets
 from infra.core.errors import ConfigError, Forbidden, Unauthorized
+from infra.localisation import clock
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller, LinkSession, Person
 from infra.security.public_keys import MAX_AGE_SECONDS, SERVICE_PREFIX, PublicKeys
@@ -51,6 +52,8 @@ class Tokens:
         caller = self._verify_cached(token.strip(), cache_period)
         if caller.expires <= time.time():
             raise Unauthorized("The token has expired. Use a new one.")
+        if caller.issued > time.time() + clock.MAX_AHEAD.total_seconds():
+            raise Unauthorized("The token was issued by a clock that ran ahead. Use a new one.")
         accepting_services = caller.sources
         if accepting_services is not None and self._service not in accepting_services:
             names = " and ".join(sorted(accepting_services))

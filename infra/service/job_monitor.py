@@ -25,7 +25,15 @@ from sqlalchemy import Text, delete, select
 from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, job_records, upsert_all
+from infra.database import (
+    BACKGROUND,
+    UNCHANGED,
+    Base,
+    UtcDateTime,
+    clock_leaps,
+    job_records,
+    upsert_all,
+)
 from infra.localisation import clock
 from infra.service.dependencies import Provider
 from infra.service.timers import Fault, JobState, Timer
@@ -76,8 +84,19 @@ class JobStatus:
 
 
 @dataclass(frozen=True)
+class ClockLeap:
+    """The clock has leapt from `trusted_at` to `now`, so `jobs` wait for `seconds_left` more."""
+
+    trusted_at: datetime
+    now: datetime
+    seconds_left: int
+    jobs: list[str]
+
+
+@dataclass(frozen=True)
 class JobsReport:
     jobs: list[JobStatus]
+    clock_leap: ClockLeap | None = None
 
 
 class JobMonitor(Provider):
@@ -111,13 +130,23 @@ class JobMonitor(Provider):
     def report(self) -> JobsReport:
         with self.resources.database.read_only() as session:
             stored = {row.job: row for row in session.scalars(select(JobFault))}
+            clock_leap = self._find_clock_leap(session)
         own = self._own_faults()
-        return JobsReport(
-            [
-                self._status(job, stored.get(job), own.get(job))
-                for job in sorted(self._timers_by_job)
-            ]
-        )
+        jobs = [
+            self._status(job, stored.get(job), own.get(job)) for job in sorted(self._timers_by_job)
+        ]
+        return JobsReport(jobs, clock_leap)
+
+    def _find_clock_leap(self, session: Session) -> ClockLeap | None:
+        stored = clock_leaps.read(session)
+        now = clock.now()
+        if not stored.has_leapt(now):
+            return None
+        waiting = [
+            job for job, timers in self._timers_by_job.items() if not timers[0].runs_after_leap
+        ]
+        seconds_left = round(stored.hold_left.total_seconds())
+        return ClockLeap(stored.trusted_at, now, seconds_left, sorted(waiting))
 
     def _status(self, job: str, stored: JobFault | None, own: Fault | None) -> JobStatus:
         # A job that hangs can hold SQLite's write lock, so its fault may not be stored.
@@ -154,6 +183,10 @@ class JobMonitor(Provider):
             for stored_fault in stored_faults:
                 if now - stored_fault.renewed_at >= ABANDONED:
                     self._delete_or_retry(session, stored_fault)
+            # A fault that a wrong clock has stored would never be abandoned, or prove persistent.
+            misdated = clock_leaps.misdated_condition
+            times_condition = misdated(JobFault.renewed_at) | misdated(JobFault.since)
+            session.execute(delete(JobFault).where(times_condition))
 
     def _own_faults(self) -> dict[str, Fault]:
         """Return the latest fault of each job that has one in this process."""

@@ -59,7 +59,8 @@ class RouteFault(Base):
     failed_at: Mapped[datetime] = mapped_column(UtcDateTime)
 
     def is_over(self, now: datetime) -> bool:
-        return now - self.failed_at >= (KEPT if self.in_a_row else RECENT)
+        is_misdated = self.failed_at > now + clock.MAX_AHEAD
+        return is_misdated or now - self.failed_at >= (KEPT if self.in_a_row else RECENT)
 
     @property
     def is_persistent(self) -> bool:

@@ -3,6 +3,8 @@
 A `Timer` starts a run of its job whenever the job is due. A run calls the method again and again,
 once per batch, until it returns False. If the run had a fault, the next one comes early. The timer
 remembers its latest fault, which `JobMonitor` stores and reports.
+
+After a leap of the clock, a job waits, unless it is declared with `runs_after_leap`.
 """
 
 import math
@@ -18,7 +20,7 @@ from nameko.timer import Timer as NamekoTimer
 
 from infra.core.errors import Unavailable
 from infra.core.ids import new_id
-from infra.database import is_outage
+from infra.database import clock_leaps, is_outage
 from infra.database.job_records import RETRY_SECONDS, JobRecords
 from infra.localisation import clock
 from infra.observability import outages
@@ -61,6 +63,10 @@ class Timer(NamekoTimer):
 
     resources = Resources()
 
+    def __init__(self, interval: int, *, eager: bool, runs_after_leap: bool) -> None:
+        super().__init__(interval, eager=eager)
+        self.runs_after_leap = runs_after_leap
+
     def setup(self) -> None:
         self.records = JobRecords()
         """Remembers the records on which the job has failed, so that the job skips them."""
@@ -68,6 +74,7 @@ class Timer(NamekoTimer):
         """The `time.monotonic()` of the next run."""
         self.succeeded_at: datetime | None = None
         self._fault: Fault | None = None
+        self._waits_for_clock = False
         self._call_started_at: float | None = None
         """The `time.monotonic()` at which the current call began, or None between calls."""
 
@@ -111,7 +118,7 @@ class Timer(NamekoTimer):
         return min(seconds_until_due, RETRY_SECONDS)
 
     def handle_timer_tick(self) -> None:
-        """Do one run of the job. If it has a fault, bring the next run forward."""
+        """Do one run of the job. If it has a fault or must wait, bring the next run forward."""
         retry_seconds = RETRY_SECONDS
         try:
             self._run_batches()
@@ -122,7 +129,7 @@ class Timer(NamekoTimer):
                 retry_seconds = DATABASE_RETRY_SECONDS
             else:
                 self._note_fault("failing", error)
-        if self._fault:
+        if self._fault or self._waits_for_clock:
             self.due_at = min(self.due_at, time.monotonic() + retry_seconds)
 
     def _run_batches(self) -> None:
@@ -143,9 +150,23 @@ class Timer(NamekoTimer):
         """Handle one batch in a nameko worker, and return whether there may be more."""
         self._call_started_at = time.monotonic()
         try:
-            return bool(run_worker(self, (), {}))
+            if not self.runs_after_leap:
+                self._check_clock()
+            return not self._waits_for_clock and bool(run_worker(self, (), {}))
         finally:
             self._call_started_at = None
+
+    def _check_clock(self) -> None:
+        stored = clock_leaps.watch_clock(self.resources.database)
+        has_leapt = stored.has_leapt(clock.now())
+        if has_leapt and not self._waits_for_clock:
+            log.warning(
+                "job_postponed",
+                service=self.container.service_name,
+                job=self.method_name,
+                trusted_at=clock.rfc3339(stored.trusted_at),
+            )
+        self._waits_for_clock = has_leapt
 
     def _note_fault(self, state: JobState, error: Exception) -> None:
         if isinstance(error, Unavailable) and outages.is_any_down():
@@ -167,7 +188,7 @@ class Timer(NamekoTimer):
 
 
 def timer(
-    interval: int, *, eager: bool = False, concurrency: int = 1
+    interval: int, *, eager: bool = False, concurrency: int = 1, runs_after_leap: bool = False
 ) -> Callable[[Method], Method]:
     """Run the decorated method every `interval` seconds, and at startup if `eager` is true.
 
@@ -177,11 +198,15 @@ def timer(
 
     Up to `concurrency` calls run at the same time in each process. While the service writes
     nothing, frequent jobs run less often (see `Database.should_poll`).
+
+    While the clock may be wrong (see `infra.database.clock_leaps`), the method is not called. Set
+    `runs_after_leap` only if people wait for the job, and a wrong date makes it destroy nothing.
     """
 
     def register(method: Method) -> Method:
         for _ in range(concurrency):
-            register_entrypoint(method, Timer(interval, eager=eager))
+            entrypoint = Timer(interval, eager=eager, runs_after_leap=runs_after_leap)
+            register_entrypoint(method, entrypoint)
         return method
 
     return register

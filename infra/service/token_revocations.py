@@ -20,6 +20,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.core.errors import Unauthorized
 from infra.database import AdvisoryLock, Base, Database, UtcDateTime, advisory_lock
 from infra.database.change_log import IS_SIDE_EFFECT
+from infra.database.clock_leaps import misdated_condition, trusted_now
 from infra.events.event import Event
 from infra.localisation import clock
 from infra.security.caller import Caller
@@ -145,7 +146,7 @@ def _phone_key(subject: str) -> str:
 def _store(session: Session, revocations: Iterable[tuple[str, datetime]]) -> None:
     """Store revocations, given as (the tokens' subject, time), and delete outdated ones."""
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
-    outdated_condition = TokenRevocation.issued_before < clock.now() - MAX_PHONE_TOKEN_USE
+    outdated_condition = TokenRevocation.issued_before < trusted_now(session) - MAX_PHONE_TOKEN_USE
     session.execute(delete(TokenRevocation).where(outdated_condition))
     for subject, revoked_at in revocations:
         session.merge(TokenRevocation(digest=digest(subject), issued_before=revoked_at))
@@ -155,6 +156,7 @@ def _is_revoked(session: Session, subject: str, issued: float) -> bool:
     revoked_condition = exists().where(
         TokenRevocation.digest == digest(subject),
         TokenRevocation.issued_before > datetime.fromtimestamp(issued, UTC),
+        ~misdated_condition(TokenRevocation.issued_before),
     )
     return bool(session.scalar(select(revoked_condition)))
 

@@ -8,6 +8,7 @@ The reason is the secrecy of ballots. If only one member voted between two backu
 both backups and the key can compare them, and see how that member voted.
 """
 
+import os
 import shutil
 from contextlib import suppress
 from datetime import UTC, datetime, time, timedelta
@@ -18,9 +19,11 @@ import click
 import structlog
 
 from infra.config import Config
+from infra.database import clock_leaps
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from samtal.backup.take import FILE_NAME, REPLACED_FILE_NAME, take
+from samtal.installation.migrate import open_database
 
 log = structlog.get_logger(__name__)
 
@@ -50,7 +53,7 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
     """Delete expired backups, and take a nightly or an interim backup if one is due."""
     try:
         backups = _list_files(folder, FILE_NAME)
-        _delete_expired(folder, backups)
+        _delete_expired(settings, folder, backups)
         if _has_tonights_backup(backups):
             _delete_superseded(folder)
             if not _is_interim_due(settings, folder):
@@ -74,12 +77,46 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
         log.warning("subscribers_not_saved", file=path.name, reason=manifest.why_no_subscribers)
 
 
-def _delete_expired(folder: Path, backups: list[DatedFile]) -> None:
+def _delete_expired(settings: Config, folder: Path, backups: list[DatedFile]) -> None:
     """Delete old backups, old saved logs, and old copies of data that a restore replaced."""
     other_files = _list_files(folder, REPLACED_FILE_NAME) + _list_files(folder, LOGS_FILE_NAME)
-    for file in backups[:-MIN_BACKUPS] + other_files:
-        if file.taken_at < clock.now() - RETENTION.backups:
-            file.path.unlink()
+    cutoff = clock.now() - RETENTION.backups
+    expired = [file.path for file in backups[:-MIN_BACKUPS] + other_files if file.taken_at < cutoff]
+    misdated = _list_misdated(folder)
+    if not (expired or misdated) or _is_clock_doubted(settings):
+        return
+    for path in expired:
+        path.unlink()
+    for path in misdated:
+        _expire_misdated(path)
+
+
+def _is_clock_doubted(settings: Config) -> bool:
+    with open_database(settings, "membership") as database, database.read_only() as session:
+        return clock_leaps.read(session).is_doubted(clock.now())
+
+
+def _list_misdated(folder: Path) -> list[Path]:
+    """Return the files that a wrong clock has named after a day far ahead."""
+    limit = clock.now() + clock.MAX_AHEAD
+    return [
+        file.path
+        for name_format in (FILE_NAME, INTERIM_FILE_NAME, REPLACED_FILE_NAME, LOGS_FILE_NAME)
+        for file in _list_all_files(folder, name_format)
+        if file.taken_at > limit
+    ]
+
+
+def _expire_misdated(path: Path) -> None:
+    """Count the file's age from when it was first found, which its modification time records."""
+    now = clock.now()
+    modified_at = datetime.fromtimestamp(path.stat().st_mtime, UTC)
+    if modified_at < now - RETENTION.backups:
+        path.unlink()
+    elif modified_at > now + clock.MAX_AHEAD:
+        # Another user's file keeps its time. That must not stop the nightly backup.
+        with suppress(PermissionError):
+            os.utime(path, (now.timestamp(), now.timestamp()))
 
 
 def _has_tonights_backup(backups: list[DatedFile]) -> bool:
@@ -105,13 +142,17 @@ def _delete_superseded(folder: Path) -> None:
 
 def _list_files(folder: Path, name_format: str) -> list[DatedFile]:
     """Return the time and path of each file whose name has this format, oldest first."""
+    # Ignore files dated in the future, which would otherwise count as tonight's backup.
+    return [file for file in _list_all_files(folder, name_format) if file.taken_at <= clock.now()]
+
+
+def _list_all_files(folder: Path, name_format: str) -> list[DatedFile]:
     files = []
     for path in folder.iterdir():
         with suppress(ValueError):
             taken_at = datetime.strptime(path.name, name_format).replace(tzinfo=UTC)
             files.append(DatedFile(taken_at, path))
-    # Ignore files dated in the future, which would otherwise count as tonight's backup.
-    return sorted(file for file in files if file.taken_at <= clock.now())
+    return sorted(files)
 
 
 def last_night() -> datetime:

@@ -16,6 +16,7 @@ from samtal.demo import separation, state
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 from samtal.installation import preflight
+from samtal.installation.confirm_clock import confirm_clock
 
 SCOPES = (
     "membership:read", "membership:write", "campaign:write", "training:read", "training:write",
@@ -73,6 +74,8 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
                 import_module("samtal.demo.run")
                 wait_until_ready(process, client, settings.home / LOG_FILE)
             separation.check_no_real_data(settings, client)
+            if process is not None:
+                confirm_clock(settings)  # Invented data is safe, however long the demo was stopped.
             is_right = _fill(client, scale, seed, is_unattended=exits)
             if process is not None and not exits:
                 _keep_serving(process, settings)

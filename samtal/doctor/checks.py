@@ -15,6 +15,7 @@ from samtal.backup import last_backup
 from samtal.client import Client
 from samtal.doctor import (
     broker,
+    clock_leaps,
     data_key,
     database,
     first_start,
@@ -100,6 +101,7 @@ class DoctorRun:
                 yield from database.findings(settings, service)
         for service in running:
             yield check(f"{service} live", _check_live, client, service)
+        yield from clock_leaps.findings(client, running)
         yield from programme.findings(client, running)
         yield from self._check_sign_in()
         for service in running:

@@ -8,7 +8,14 @@ from infra.database.change_log import Action, ChangeEntry
 from infra.programme.tree import ROOT
 from samtal.client import CALLER
 
-Command = Literal["acknowledge_loss", "finish_restore", "migrate", "restore_backup", "rotate_keys"]
+Command = Literal[
+    "acknowledge_loss",
+    "confirm_clock",
+    "finish_restore",
+    "migrate",
+    "restore_backup",
+    "rotate_keys",
+]
 
 
 def record_command(session: Session, command: Command) -> None:

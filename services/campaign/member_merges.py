@@ -20,6 +20,7 @@ from uuid import UUID
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
+from infra.database.clock_leaps import trusted_now
 from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
@@ -75,7 +76,8 @@ def with_finally_merged_ids(session: Session, member_id: UUID) -> set[UUID]:
     Use this for secret data, such as the proposals that a member wrote, because a mistaken merge
     would show the member another person's data.
     """
-    final_merge_condition = MergeOrErasure.merged_on < clock.today() - RETENTION.merged_duplicates
+    today = clock.day_of(trusted_now(session))
+    final_merge_condition = MergeOrErasure.merged_on < today - RETENTION.merged_duplicates
     return with_duplicates(session, MergeOrErasure, [member_id], final_merge_condition)
 
 

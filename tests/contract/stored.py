@@ -33,6 +33,7 @@ PLUMBING = {
     "job_fault",
     "route_fault",
     "process_start",
+    "trusted_time",
     # A repeated request counts against a rate limit, like any other.
     "attempt",
     # A daily job counts the segments, and it may run during a test.

@@ -13,6 +13,7 @@ import os
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
+from datetime import timedelta
 from typing import Any
 
 import eventlet
@@ -20,6 +21,7 @@ import eventlet.wsgi
 import time_machine
 from eventlet.semaphore import Semaphore
 
+from infra.database import clock_leaps
 from infra.service.timers import Timer
 from tests.support.process import JOBS_PORT_VARIABLE, SHARED_VARIABLE
 
@@ -45,6 +47,8 @@ _run_job = Timer.handle_timer_tick
 
 def install() -> None:
     """Take control of the jobs that this process will start, and listen for the test's requests."""
+    # When a test moves the clock, it means that the time has really passed.
+    clock_leaps.MAX_LEAP = timedelta(days=100 * 365)
     Timer.start = _start
     Timer.handle_timer_tick = _run_in_turn
     if port := os.getenv(JOBS_PORT_VARIABLE):

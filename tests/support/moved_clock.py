@@ -8,6 +8,7 @@ once every job has run. This is much faster than restarting the services for eac
 
 import os
 from collections.abc import Callable
+from datetime import UTC, datetime
 from importlib import import_module
 from typing import Any
 
@@ -19,6 +20,7 @@ def main() -> None:
     # This import applies eventlet's monkey patch, so it must come first.
     eventlet = import_module("samtal.installation.runner").eventlet
     traveller = import_module("time_machine").travel(float(os.environ[START_VARIABLE])).start()
+    clock_leaps = import_module("infra.database.clock_leaps")
     jobs: list[Any] = []
 
     def register(job: Any) -> None:
@@ -26,6 +28,10 @@ def main() -> None:
 
     def move_and_run_jobs(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]:
         traveller.move_to(float(request["wsgi.input"].read()))
+        # The time has really passed, as an operator would confirm.
+        for database in {job.resources.database for job in jobs}:
+            with database.transaction() as session:
+                clock_leaps.trust(session, datetime.now(UTC))
         for job in jobs:
             job.handle_timer_tick()
         respond("200 OK", [])

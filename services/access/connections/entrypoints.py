@@ -118,7 +118,7 @@ class ConnectionEntrypoints(AccessBase):
         """Fetch `/goals.xlsx` from metrics, given a connection's id and secret as Basic."""
         return self._fetch_goal_export("goals.xlsx", headers.authorization, parameters)
 
-    @timer(interval=5, eager=True)
+    @timer(interval=5, eager=True, runs_after_leap=True)
     def sync_suspensions(self) -> bool:
         """Finalise suspensions, and suspend what lost its owner through a change of programme."""
         # A suspension becomes final after a minute, and no event marks that moment. Nor is there

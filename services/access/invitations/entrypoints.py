@@ -136,7 +136,7 @@ class InvitationEntrypoints(AccessBase):
             cookie_header = open_session(session, self.settings, headers, proof)
         return with_cookie(SignedIn(member_id=member_id), cookie_header)
 
-    @timer(interval=1, eager=True)
+    @timer(interval=1, eager=True, runs_after_leap=True)
     def send_invitations(self) -> bool:
         """Mail the next queued invitation, with a new token because tokens are not stored."""
         with self.database.read_only() as session:

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.contracts.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
 from infra.core.errors import Forbidden, NotFound
 from infra.database import Base, UtcDateTime
+from infra.database.clock_leaps import trusted_now
 from infra.localisation import clock
 from infra.localisation.texts import ADDRESSES
 from infra.security.link_tokens import digest, new_token
@@ -56,7 +57,8 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
     The members' earlier links keep working.
     """
     now = clock.now()
-    session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
+    expired_condition = ConsultationLink.created_at <= trusted_now(session) - LIFETIME
+    session.execute(delete(ConsultationLink).where(expired_condition))
     tokens = {member_id: new_token() for member_id in request.member_ids}
     common = {"consultation_id": request.question_id, "created_at": now}
     rows = [

@@ -15,6 +15,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from infra.config import Config
 from infra.core.errors import Forbidden, Unauthorized
 from infra.database import advisory_lock_by_hash
+from infra.database.clock_leaps import misdated_condition
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -52,8 +53,9 @@ def after_restore_condition(created_at: InstrumentedAttribute[datetime]) -> Colu
     """SQL condition: the row was created after the last restore from backup, if there was one.
 
     Older credentials are not trusted, because they may have been revoked after the backup was made.
+    Nor are those that a wrong clock has dated ahead, which would outlive both restores and expiry.
     """
-    return ~exists().where(FeedHead.restored_at >= created_at)
+    return ~exists().where(FeedHead.restored_at >= created_at) & ~misdated_condition(created_at)
 
 
 def open_condition() -> ColumnElement[bool]:

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Update, and_, or_, select, update
 
-from infra.database import Database
+from infra.database import Database, clock_leaps
 from infra.localisation import clock
 from services.access.webhooks.models import FeedPosition, Webhook
 from services.access.webhooks.sender import TOTAL_SECONDS
@@ -42,11 +42,13 @@ def due_condition() -> ColumnElement[bool]:
 
     A stopped delivery has failures but no `retry_at`, so it is never due.
     """
-    now = clock.now()
     return and_(
         FeedPosition.webhook.in_(select(Webhook.name).filter_by(suspended_at=None)),
-        or_(FeedPosition.failures == 0, FeedPosition.retry_at <= now),
-        or_(FeedPosition.leased_until.is_(None), FeedPosition.leased_until <= now),
+        or_(FeedPosition.failures == 0, clock_leaps.due_condition(FeedPosition.retry_at)),
+        or_(
+            FeedPosition.leased_until.is_(None),
+            clock_leaps.due_condition(FeedPosition.leased_until),
+        ),
     )
 
 

@@ -244,7 +244,7 @@ class MailingEntrypoints(MailBase):
         use_cases.take_down_message(session, message)
         return queries.describe_messages(session, [message])[0]
 
-    @timer(interval=60)
+    @timer(interval=60, runs_after_leap=True)
     def pause_messages(self) -> bool:
         stopping.pause_messages(self.database, self.lookups())
         return False

@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from infra.contracts.recipients import AudiencePage, AudienceRequest, Question
 from infra.core.errors import NotFound, Unavailable
 from infra.database import Database
+from infra.database.clock_leaps import before_leap_condition
 from infra.database.job_records import not_skipped_condition, skip_failed_records
 from infra.localisation import clock
 from infra.validation.schema import load
@@ -50,7 +51,10 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
 def find_due_messages(session: Session) -> Sequence[Message]:
     """Return the newest unprepared messages, so that old ones that are stuck hold up no others."""
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
-    query = query.where(not_skipped_condition(Message.id))
+    # A leap of the clock must not send a scheduled message early.
+    query = query.where(
+        not_skipped_condition(Message.id), ~before_leap_condition(Message.created_at)
+    )
     return session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
 
 

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.recipients import GET_AUTHORITY, Authority, AuthorityRequest
 from infra.database import Database, insert_ignore
+from infra.database.clock_leaps import before_leap_condition
 from infra.database.job_records import skip_failed_records
 from infra.localisation import clock
 from infra.security import context
@@ -34,6 +35,8 @@ def stop_message(session: Session, message: Message) -> None:
 def pause_messages(database: Database, lookups: Lookups) -> None:
     waiting = select(Delivery.message_id).filter_by(state="waiting")
     query = select(Message).where(~Message.is_prepared | Message.id.in_(waiting))
+    # After a leap of the clock, every author's term would seem to have expired.
+    query = query.where(~before_leap_condition(Message.created_at))
     with database.read_only() as session:
         messages = session.scalars(query.where(BY_OFFICERS_CONDITION)).all()
     for message in skip_failed_records(messages, Message.id, lambda message: message.id):

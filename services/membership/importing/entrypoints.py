@@ -244,12 +244,12 @@ class ImportingEntrypoints(EntrypointsBase):
         """Download a sample file of invented people. It is the only file the demo imports."""
         return RawResponse(sample.CONTENT, csv.CONTENT_TYPE)
 
-    @timer(interval=1, eager=True)
+    @timer(interval=1, eager=True, runs_after_leap=True)
     def read_imports(self) -> bool:
         """Read and preview uploaded files, one at a time to limit memory use."""
         return bool(self.import_reader.step(self._runner()))
 
-    @timer(interval=1, eager=True)
+    @timer(interval=1, eager=True, runs_after_leap=True)
     def apply_imports(self) -> bool:
         """Apply the imports whose preview was accepted."""
         return self._runner().apply_step()

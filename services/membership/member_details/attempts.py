@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import TooManyRequests
 from infra.database import Base, BigKey, UtcDateTime
+from infra.database.clock_leaps import misdated_condition
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from services.membership.member_details.vault import Vault
@@ -42,7 +43,9 @@ def count_attempt(session: Session, vault: Vault, name: str, key: str, limit: in
     blind_index = vault.index(f"attempt.{name}", key)
     now = clock.now()
     used = select(func.count()).where(
-        FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now
+        FormAttempt.blind_index == blind_index,
+        FormAttempt.expires_at > now,
+        ~misdated_condition(FormAttempt.expires_at),
     )
     if session.scalars(used).one() >= limit:
         return False

@@ -435,7 +435,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         for event in events:
             record_connection(session, event)
 
-    @timer(interval=2, eager=True)
+    @timer(interval=2, eager=True, runs_after_leap=True)
     def check_readings(self) -> bool:
         """Alert the chairs about anybody who has read too many people's details in one day."""
         with self.database.read_only() as session:

@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict
 from infra.database import Updated
 from infra.database.changes import note_changed
+from infra.database.clock_leaps import trusted_now
 from infra.database.queries import get_row
 from infra.events import outbox
 from infra.localisation import clock
@@ -150,7 +151,7 @@ def _must_wait(session: Session, member: Member) -> bool:
     is_officer = context.current().person is not None
     if not is_officer or member.status != "left":
         return False
-    return clock.today() < earliest_erasure_day(session, member)
+    return clock.day_of(trusted_now(session)) < earliest_erasure_day(session, member)
 
 
 def _store_request(session: Session, member: Member, can_access: UnitAccessCheck) -> None:

@@ -17,7 +17,7 @@ class RebuildEntrypoints(Service):
         """The progress or result of the last rebuild."""
         return self.rebuilds.status()
 
-    @timer(interval=2, eager=True)
+    @timer(interval=2, eager=True, runs_after_leap=True)
     def rebuild_after_loss(self) -> bool:
         """Rebuild the counters if they include events that a failover or a restore has lost."""
         self.rebuilds.begin_after_loss()

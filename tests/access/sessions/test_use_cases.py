@@ -91,3 +91,13 @@ def test_cookie_is_bound_to_the_host_with_tls(session: Session, settings: config
     cookie = open_session(session, with_tls, BrowserHeaders(), PASSKEY)["Set-Cookie"]
     assert cookie.startswith("__Host-")
     assert {"Secure", "HttpOnly", "Path=/", "SameSite=Strict"} < set(cookie.split("; "))
+
+
+def test_session_opened_under_a_wrong_clock_ends_when_that_is_put_right(
+    sign_in: SignIn, travel: Travel
+) -> None:
+    travel(days=1000)
+    use = sign_in(PASSKEY)
+    assert use() is True
+    travel(days=-1000)
+    assert use() is False

@@ -164,6 +164,15 @@ def test_retry_after_prolongs_the_delay(
         assert place(database).retry_at == clock.now() + timedelta(seconds=seconds)
 
 
+def test_retry_planned_under_a_wrong_clock_is_due(site: Site, database: Database) -> None:
+    deliverer = deliverer_of(database, event(1))
+    site.status = 500
+    with time_machine.travel(clock.now() + timedelta(days=1000)):
+        assert not deliverer.deliver(FEED)
+    site.status = 200
+    assert deliverer.deliver(FEED)
+
+
 def test_test_event_obeys_the_allowed_networks(site: Site, database: Database) -> None:
     webhook = Webhook(name="atlas", url=site.url, secret=CIPHER.encrypt({"secret": SECRET}))
     with pytest.raises(SendFailed, match="private network"):

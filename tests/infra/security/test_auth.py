@@ -96,6 +96,14 @@ def test_expired_token_is_rejected() -> None:
         tokens.caller(f"Bearer {expired}")
 
 
+def test_token_from_a_clock_that_ran_ahead_is_rejected() -> None:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    with time_machine.travel(time.time() + 1000 * 24 * 3600):
+        token = tokens.sign("kim", "campaign:read", "SE", 60)
+    with pytest.raises(Unauthorized, match="ran ahead"):
+        tokens.caller(f"Bearer {token}")
+
+
 def test_cached_token_expires(monkeypatch: pytest.MonkeyPatch) -> None:
     # Freeze the monotonic clock, which is part of the cache key, so that the second call is a cache
     # hit.

@@ -1,10 +1,12 @@
 """Tests when a job's fault is reported, and that it is cleared only by a successful run."""
 
+import time
 from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
+import time_machine
 from nameko.containers import ServiceContainer
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
@@ -13,7 +15,7 @@ from infra.database import Database, job_records
 from infra.localisation import clock
 from infra.observability import outage_tracker, outages
 from infra.service import timers
-from infra.service.job_monitor import JobMonitor
+from infra.service.job_monitor import JobFault, JobMonitor
 
 
 class Replica:
@@ -114,3 +116,29 @@ def test_hanging_job_is_reported_by_every_replica(
     first.run()
     assert first.state() == "well"
     assert states == ["stalled"] * 3
+
+
+def test_job_waits_during_a_leap_and_runs_soon_after_it(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    replica = Replica(database, monkeypatch)
+    runs: list[str] = []
+    replica.work = lambda: runs.append("run")
+    with time_machine.travel(clock.now() + timedelta(days=1000)):
+        replica.job.handle_timer_tick()
+        assert replica.monitor.report().clock_leap.jobs == ["sweep"]
+    assert runs == []
+    assert replica.job.due_at <= time.monotonic() + timers.RETRY_SECONDS
+    replica.job.handle_timer_tick()
+    assert runs == ["run"]
+    assert replica.monitor.report().clock_leap is None
+
+
+def test_fault_stored_under_a_wrong_clock_is_forgotten(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    later = clock.now() + timedelta(days=1000)
+    times = {"since": later, "failed_at": later + timedelta(minutes=1), "renewed_at": later}
+    with database.transaction() as session:
+        session.add(JobFault(job="sweep", state="failing", error="KeyError", **times))
+    assert Replica(database, monkeypatch).state() == "well"

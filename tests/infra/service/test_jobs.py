@@ -12,9 +12,11 @@ from nameko.containers import ServiceContainer
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
+from infra import config
 from infra.database import engine
 from infra.service import timer
 from infra.transport.workers import Resources
+from tests.support.databases import new_database
 
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
 
@@ -22,6 +24,8 @@ OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
 @pytest.fixture(autouse=True)
 def _own_home(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    for service in ("training", "mail"):
+        new_database(config.load().database(service), service).close()
 
 
 def run_job(outcomes: list[Any], interval_seconds: Any) -> list[str]:

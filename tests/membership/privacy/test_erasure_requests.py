@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from infra.database import Database
+from infra.database import Database, clock_leaps
 from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -93,6 +93,15 @@ def test_system_erases_at_once_even_while_a_request_waits(do: Changes) -> None:
         do.erase(member_id)
 
     assert stored_member(do.database, member_id).status == "erased"
+
+
+def test_leap_of_the_clock_does_not_end_the_wait(do: Changes, set_day: SetDay) -> None:
+    member_id = former_member(do)
+    with do.database.transaction() as session:
+        clock_leaps.trust(session, clock.now())
+    set_day(1000)
+    ask(do, member_id)
+    assert stored_member(do.database, member_id).status == "left"
 
 
 @pytest.mark.parametrize("is_asked_first", [True, False])

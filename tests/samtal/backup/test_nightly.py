@@ -1,5 +1,6 @@
 """When the watcher takes a backup, which ones it keeps, and what a full disk gives."""
 
+import os
 import shutil
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -7,6 +8,7 @@ from types import SimpleNamespace
 
 import click
 import pytest
+import time_machine
 
 from infra import config
 from infra.config import SERVICES, Config
@@ -129,3 +131,24 @@ def test_backups_taken_by_hand_are_kept_and_count_as_the_nights(
         (tmp_path / name).touch()
     back_up_if_due(settings, tmp_path)
     assert {path.name for path in tmp_path.iterdir()} == names
+
+
+def test_clock_that_is_years_ahead_prunes_nothing(settings: Config, tmp_path: Path) -> None:
+    files = {old_backup(tmp_path, days) for days in range(1, 6)}
+    files |= {old_backup(tmp_path, 1, name) for name in (LOGS_FILE_NAME, REPLACED_FILE_NAME)}
+    with time_machine.travel(clock.now() + timedelta(days=1000)):
+        back_up_if_due(settings, tmp_path)
+        back_up_if_due(settings, tmp_path)
+    assert files < set(tmp_path.iterdir())
+
+
+def test_misdated_backup_expires_a_month_after_it_is_found(
+    settings: Config, tmp_path: Path
+) -> None:
+    misdated = old_backup(tmp_path, -1000)
+    written_at = (clock.now() + timedelta(days=1000)).timestamp()
+    os.utime(misdated, (written_at, written_at))
+    for days, is_kept in [(0, True), (29, True), (31, False)]:
+        with time_machine.travel(clock.now() + timedelta(days=days)):
+            back_up_if_due(settings, tmp_path)
+        assert misdated.exists() == is_kept

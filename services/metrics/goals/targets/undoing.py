@@ -15,6 +15,7 @@ from sqlalchemy import Float, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime
+from infra.database.clock_leaps import trusted_now
 from infra.localisation import clock
 from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 from services.metrics.goals.programme import GOALS
@@ -77,7 +78,8 @@ def remember_replaced(session: Session, save: Save, units: Collection[str]) -> I
     """Keep the units' targets and baselines that the `with` block replaces."""
     lock_targets(session)
     now = clock.now()
-    session.execute(delete(ReplacedSetting).where(ReplacedSetting.saved_at < now - KEPT_FOR))
+    old_condition = ReplacedSetting.saved_at < trusted_now(session) - KEPT_FOR
+    session.execute(delete(ReplacedSetting).where(old_condition))
     before = _read_settings(session, save.year, units)
     yield
     after = _read_settings(session, save.year, units)

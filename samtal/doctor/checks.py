@@ -24,6 +24,7 @@ from samtal.doctor import (
     lost_events,
     mail,
     programme,
+    proxy,
     services,
     subscribers,
     webhooks,
@@ -104,6 +105,7 @@ class DoctorRun:
         yield from clock_leaps.findings(client, running)
         yield from programme.findings(client, running)
         yield from self._check_sign_in()
+        yield from proxy.findings(settings)
         for service in running:
             yield from services.findings(client, service)
             yield from services.restart_findings(settings, service)

@@ -24,8 +24,8 @@ CERTBOT = (sys.executable, "-c", "import sys, certbot.main; sys.exit(certbot.mai
 FAILURES = {
     r"Type:\s+dns": "{host} has no address in DNS: add an A record that points to this machine.",
     r"Type:\s+(connection|unauthorized|tls)": (
-        "The certificate authority did not reach this machine at {host}: point the name's A and "
-        "AAAA records here, and open port 80 in the firewall."
+        "The certificate authority did not reach this machine at {host}: point the name's A record "
+        "here, remove any AAAA record, and open port 80 in the firewall."
     ),
     r"Type:\s+caa": "A CAA record of {host} forbids certificates from {authority}: allow it there.",
     r"(?i)rateLimited|too many": "{authority} has had too many requests for {host}: wait an hour.",

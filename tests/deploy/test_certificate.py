@@ -74,7 +74,7 @@ def test_acme_failures_name_the_remedy_and_keep_the_certificate(
 ) -> None:
     before = self_signed(tmp_path / "site.pem", "DNS:localhost").read_bytes()
     with authority(tmp_path, *free_ports(1)) as ca:
-        assert "point the name's A and AAAA records here" in run().output
+        assert "A record here, remove any AAAA record" in run().output
         with monkeypatch.context() as patch:
             patch.delenv("REQUESTS_CA_BUNDLE")
             assert "is not trusted: set REQUESTS_CA_BUNDLE" in run().output

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from infra.observability import sent_values
 from infra.observability.record_log import Outcome, Record
-from infra.validation import sent_values
 from services.campaign.conversations.models import Conversation
 
 

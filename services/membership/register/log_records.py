@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
+from infra.observability import sent_values
 from infra.observability.record_log import Record
-from infra.validation import sent_values
 
 
 def of_sent(sent: Mapping[str, Any]) -> Record:

@@ -61,10 +61,6 @@ class Grant:
         has_more_trust = self.is_trusted and not other.is_trusted
         return has_more_events or has_more_trust
 
-    def within(self, other: "Grant") -> "Grant":
-        """Return the part of this grant that `other` allows too."""
-        return Grant(self.events & other.events, self.is_trusted and other.is_trusted)
-
 
 @dataclass(frozen=True)
 class SubscriberQueue:

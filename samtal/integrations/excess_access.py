@@ -47,15 +47,10 @@ def remove_excess_access(settings: Config) -> None:
     connections = Client(settings, ["access:settings"]).get_once("access", "/connections")
     allowed = read_allowed(connections["items"])
     for name, max_events in sorted(limits.items()):
-        # A subscriber has no grant while a command is changing it.
-        grant = grants.get(name, NO_ACCESS)
-        is_in_excess = name not in allowed or grant.exceeds(allowed[name])
-        if not is_in_excess:
-            continue
-        remaining = grant.within(allowed.get(name, NO_ACCESS))
-        if remaining == NO_ACCESS:
+        if name not in allowed:
             rabbitmq_subscribers.remove(management, name)
             log.info("subscriber_removed", subscriber=name)
-        else:
-            rabbitmq_subscribers.save(management, name, None, remaining, max_events)
+        # A subscriber has no grant while a command is changing it.
+        elif grants.get(name, NO_ACCESS).exceeds(allowed[name]):
+            rabbitmq_subscribers.save(management, name, None, allowed[name], max_events)
             log.info("subscriber_narrowed", subscriber=name)

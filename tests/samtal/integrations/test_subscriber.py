@@ -404,7 +404,7 @@ def test_narrowed_connection_loses_its_waiting_events_and_keeps_the_rest_of_its_
     operator.publish("activity_held", 2)
     connection = connect(settings)
     assert connection.channel().basic_get("swift")[2] == b"0"
-    operator.connection("change", "swift", "--events", f"{LOGGED},{PLANNED}")
+    operator.connection("change", "swift", "--events", LOGGED)
 
     remove_excess_access(operator.load_settings())
 
@@ -427,6 +427,22 @@ def test_system_that_is_no_longer_trusted_cannot_declare_queues(operator: Operat
     assert operator.bindings("starling") == {"conversation_logged"}
     with connect(settings) as connection, pytest.raises(ChannelClosedByBroker):
         connection.channel().queue_declare("starling.own", durable=True)
+
+
+def test_trusted_system_that_lost_its_topic_permissions_is_limited_again(
+    operator: Operator,
+) -> None:
+    settings = operator.add("shrike", "--trusted")
+    operator.management.delete("topic-permissions", VHOST, "shrike")
+    with connect(settings) as connection:
+        connection.channel().queue_declare("shrike", durable=True)
+        connection.channel().queue_bind("shrike", "campaign.events", "#")
+
+    remove_excess_access(operator.load_settings())
+
+    assert operator.bindings("shrike") == set()
+    grant = rabbitmq_subscribers.load_grants(operator.management)["shrike"]
+    assert grant.events == {f"{LOGGED}.v1"}
 
 
 def test_subscriber_within_its_grant_keeps_its_connection_and_events(operator: Operator) -> None:

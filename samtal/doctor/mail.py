@@ -62,11 +62,13 @@ def check_bounces(status: Json) -> str:
 def unconfirmed_finding(status: Json) -> Finding:
     """Count the mail that may not have arrived. Only notices among it alert the operator."""
     name = "mail unconfirmed"
-    remedy = f"Look them up in the mail server's log: {GUIDE}"
-    if notices := status["unconfirmed_notices"]:
-        text = f"{notices} notices of the last day may not have arrived, despite repeats. {remedy}"
+    if notices := status["lost_notices"]:
+        text = (
+            f"{notices} notices of the last day, such as warnings or cancellations, have failed or "
+            f"may not have arrived. Tell the party's chairs: {GUIDE}"
+        )
         return Finding(True, name, text, remark="to do")
     if count := status["unconfirmed"]:
-        text = f"{count} messages of the last 7 days may not have arrived. {remedy}"
+        text = f"{count} messages of the last 7 days may not have arrived: {GUIDE}"
         return Finding(True, name, text, remark="note")
     return Finding(True, name, "none")

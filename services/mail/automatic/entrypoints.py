@@ -21,7 +21,9 @@ from services.mail.automatic.scheduled import (
 )
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.automatic.use_cases import (
+    is_request_for_notice,
     new_events,
+    notice_events,
     queue_board_answer,
     queue_notice,
     queue_requested_mail,
@@ -62,7 +64,7 @@ class AutomaticMailEntrypoints(MailBase):
     @event_handler("membership", "mail_requested")
     @event_handler("campaign", "mail_requested")
     def send_requested_mail(self, session: Session, events: list[Event[MailRequest]]) -> None:
-        for event in new_events(session, events):
+        for event in new_events(session, events, is_notice=is_request_for_notice):
             queue_requested_mail(session, event)
 
     @event_handler("membership", "panel_sample_drawn")
@@ -83,7 +85,7 @@ class AutomaticMailEntrypoints(MailBase):
     def confirm_signups(
         self, session: Session, events: list[Event[schemas.ActivitySeatData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in new_events(session, events, is_notice=_causes_notice):
             seat = event.data
             notify_participant(session, event, _kind_of(seat), seat.member_id or seat.prospect_id)
 
@@ -93,7 +95,7 @@ class AutomaticMailEntrypoints(MailBase):
     def confirm_enrolments(
         self, session: Session, events: list[Event[schemas.SessionMemberData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in new_events(session, events, is_notice=_causes_notice):
             seat = event.data
             notify_participant(session, event, _kind_of(seat), seat.member_id)
 
@@ -108,7 +110,7 @@ class AutomaticMailEntrypoints(MailBase):
     def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityMoveData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             kind = kinds.ON_AGAIN if event.data.restored else kinds.MOVED
             notify_participants(session, event, kind)
 
@@ -116,28 +118,28 @@ class AutomaticMailEntrypoints(MailBase):
     def announce_cancelled_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             notify_participants(session, event, kinds.CANCELLED)
 
     @event_handler("training", "session_moved")
     def announce_moved_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             notify_participants(session, event, kinds.MOVED)
 
     @event_handler("training", "session_cancelled")
     def announce_cancelled_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             notify_participants(session, event, kinds.CANCELLED)
 
     @event_handler("membership", "address_changed")
     def warn_former_addresses(
         self, session: Session, events: list[Event[schemas.AddressData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             change = event.data
             if change.had_address:
                 # Address the mail to the record of the change, which has the old e-mail address.
@@ -147,7 +149,7 @@ class AutomaticMailEntrypoints(MailBase):
 
     @event_handler("access", "passkey_registered")
     def warn_of_passkeys(self, session: Session, events: list[Event[schemas.PasskeyData]]) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             queue_notice(
                 session,
                 event,
@@ -160,7 +162,7 @@ class AutomaticMailEntrypoints(MailBase):
     def report_connections(
         self, session: Session, events: list[Event[schemas.ConnectionData]]
     ) -> None:
-        for event in new_events(session, events):
+        for event in notice_events(session, events):
             data = event.data
             if data.chair_ids:
                 kind = (
@@ -202,3 +204,7 @@ def _kind_of(seat: schemas.ActivitySeatData | schemas.SessionMemberData) -> Kind
     if isinstance(seat, schemas.ActivityReleaseData | schemas.SessionReleaseData):
         return kinds.RELEASED
     return kinds.SEAT
+
+
+def _causes_notice(seat: schemas.ActivitySeatData | schemas.SessionMemberData) -> bool:
+    return _kind_of(seat).must_arrive

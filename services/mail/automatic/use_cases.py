@@ -7,7 +7,7 @@ A message whose id is already stored is ignored. The id is therefore the event's
 from the message's cause with `automatic_id`, so that one cause never gives two messages.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any, TypeVar
 from uuid import UUID
@@ -21,6 +21,7 @@ from infra.core.errors import DecodeError
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.localisation import clock
+from infra.programme.retention import RETENTION
 from infra.programme.tree import ROOT
 from services.mail.automatic.schemas import (
     BoardAnswerData,
@@ -40,7 +41,7 @@ from services.mail.messages.models import (
     new_message,
 )
 from services.mail.texts import kinds
-from services.mail.texts.kind_types import Kind, PersonKind
+from services.mail.texts.kind_types import Kind, PersonKind, RecordMailKind
 
 log = structlog.get_logger(__name__)
 
@@ -50,20 +51,43 @@ WELCOME_PERIOD = timedelta(days=30)
 
 
 def new_events(
-    session: Session, events: Sequence[Event[Data]], max_age: timedelta = MAX_WAIT
+    session: Session,
+    events: Sequence[Event[Data]],
+    max_age: timedelta = MAX_WAIT,
+    *,
+    is_notice: Callable[[Data], bool] = lambda _: False,
 ) -> list[Event[Data]]:
     """Return the events that are recent enough to cause mail.
 
-    They are at most `max_age` old, and happened after this database was created or restored.
+    They happened after this database was created or restored, and are at most `max_age` old. An
+    event that causes a notice, which is mail that `must_arrive`, may be older.
     """
     cutoff = event_cutoff(session)
-    oldest = clock.now() - max_age
     after_cutoff = [event for event in events if datetime.fromisoformat(event.time) >= cutoff]
-    recent = [event for event in after_cutoff if datetime.fromisoformat(event.time) >= oldest]
+    # A stored message keeps its event from causing a second notice, but only until it is deleted.
+    recent = [
+        event
+        for event in after_cutoff
+        if _age_of(event) <= (RETENTION.mail if is_notice(event.data) else max_age)
+    ]
     late_count = len(after_cutoff) - len(recent)
     if late_count:
         log.warning("late_mail_dropped", count=late_count)
     return recent
+
+
+def notice_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Data]]:
+    """Return the `new_events` among events that all cause notices."""
+    return new_events(session, events, is_notice=lambda _: True)
+
+
+def is_request_for_notice(request: MailRequest) -> bool:
+    kind = kinds.KINDS.get(request.kind)
+    return kind is not None and kind.must_arrive
+
+
+def _age_of(event: Event[object]) -> timedelta:
+    return clock.now() - datetime.fromisoformat(event.time)
 
 
 def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
@@ -117,6 +141,9 @@ def queue_notice(
     """Queue a message to each addressee, dated at the time of the event."""
     happened_at = datetime.fromisoformat(event.time)
     message = message_for(event, kind=kind.name, created_at=happened_at, **columns)
+    if isinstance(kind, RecordMailKind) and _age_of(event) > MAX_WAIT:
+        # Its record may be gone. Let it expire, which the doctor counts, and not seem outdated.
+        message.due_at = happened_at
     queue_with_deliveries(session, {message: addressee_ids})
 
 

@@ -14,7 +14,8 @@ class StatusResponse:
     why the bounce mailbox cannot be opened. `pause` says why mailings wait, if they do.
 
     `unconfirmed` counts the last seven days' deliveries that may not have arrived, and that are not
-    sent again. `unconfirmed_notices` counts those of the last day that were repeated in vain.
+    sent again. `lost_notices` counts the last day's security notices and cancellations that have
+    failed, or were repeated in vain.
     """
 
     mailbox: Annotated[str | None, Text(max_length=4096)]
@@ -25,7 +26,7 @@ class StatusResponse:
     waiting: int
     wait_seconds: float
     unconfirmed: int
-    unconfirmed_notices: int
+    lost_notices: int
 
 
 @dataclass(frozen=True, kw_only=True)

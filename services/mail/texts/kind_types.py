@@ -100,10 +100,11 @@ class Kind:
     """The variables for the party's own wording. If there are none, the party cannot reword it."""
     is_security: bool = False
     """Whether it has no unsubscribe link or reply address, and is sent despite earlier bounces."""
-    repeats_if_unknown: bool = False
-    """Whether it is sent again if it may not have arrived. Otherwise it is sent at most once.
+    must_arrive: bool = False
+    """Whether it is a *notice*: missing it does harm, and a second or late copy does none.
 
-    Set this if missing the mail does harm and a second copy does none, as with a cancellation.
+    A notice is sent again if its outcome is unknown, and also after a long outage. If it is still
+    lost, the operator is told. Other mail is sent at most once, and expires after a week.
     """
     flags_address: bool = True
     """Whether a bounce of this mail can flag the e-mail address as not working."""

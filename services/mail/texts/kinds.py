@@ -98,7 +98,7 @@ SEAT = OccasionKind(
     is_outdated=occasions.is_over_or_cancelled,
     read=signup_mail.read_seat,
     own_template_variables=_SEAT_VARIABLES,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 MOVED = OccasionKind(
     name="moved",
@@ -109,7 +109,7 @@ MOVED = OccasionKind(
     read=signup_mail.read_move,
     own_template_variables=(*_SEAT_VARIABLES, "is_signed_up"),
     reaches_summoned=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 CANCELLED = OccasionKind(
     name="cancelled",
@@ -120,7 +120,7 @@ CANCELLED = OccasionKind(
     own_template_variables=(*_OCCASION_VARIABLES, "dates"),
     reaches_summoned=True,
     reaches_former_members=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 # It also goes to those whom the cancellation never reached, because other news of the activity may
 # have been dropped while it was cancelled.
@@ -132,7 +132,7 @@ RELEASED = OccasionKind(
     read=signup_mail.read_release,
     own_template_variables=(*_OCCASION_VARIABLES, "dates", "is_signed_up"),
     reaches_former_members=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 LEADER_REQUEST = OccasionKind(
     name="leader_request",
@@ -399,7 +399,7 @@ def _notice_to_former_address(name: str) -> RecordMailKind:
         fetch=record_mail.fetch_from("address_change"),
         is_outdated=never,
         read=record_mail.read_address_change,
-        repeats_if_unknown=True,
+        must_arrive=True,
     )
 
 
@@ -415,7 +415,7 @@ MEMBERSHIP_CHANGED = RecordMailKind(
     fetch=record_mail.fetch_from("membership_notice"),
     is_outdated=never,
     read=record_mail.read_membership_change,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 PASSKEY_REGISTERED = PlainKind(
     name="passkey_registered",
@@ -423,7 +423,7 @@ PASSKEY_REGISTERED = PlainKind(
     is_outdated=never,
     read=plain_mail.read_notice,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 LARGE_READ = PlainKind(
     name="large_read",
@@ -432,7 +432,7 @@ LARGE_READ = PlainKind(
     is_outdated=never,
     read=plain_mail.read_large_read,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 LIST_EXPORTED = PlainKind(
     name="list_exported",
@@ -441,7 +441,7 @@ LIST_EXPORTED = PlainKind(
     is_outdated=never,
     read=plain_mail.read_notice,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 PAYMENT_CHANGED = PlainKind(
     name="payment_changed",
@@ -450,7 +450,7 @@ PAYMENT_CHANGED = PlainKind(
     is_outdated=never,
     read=plain_mail.read_notice,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 CONNECTION_ADDED = PlainKind(
     name="connection_added",
@@ -458,7 +458,7 @@ CONNECTION_ADDED = PlainKind(
     is_outdated=never,
     read=plain_mail.read_connection,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 CONNECTION_SUSPENDED = PlainKind(
     name="connection_suspended",
@@ -466,7 +466,7 @@ CONNECTION_SUSPENDED = PlainKind(
     is_outdated=never,
     read=plain_mail.read_connection,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )
 MAILINGS_PAUSED = PlainKind(
     name="mailings_paused",
@@ -474,5 +474,5 @@ MAILINGS_PAUSED = PlainKind(
     is_outdated=never,
     read=plain_mail.read_notice,
     is_security=True,
-    repeats_if_unknown=True,
+    must_arrive=True,
 )

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
@@ -11,9 +12,10 @@ from samtal.backup.finish_restore import mark_restored
 from services.mail.messages import deliveries
 from services.mail.messages.models import new_message
 from services.mail.messages.priorities import URGENT
+from services.mail.sending.composing import Composer
 from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.sending.queueing import add_deliveries
-from services.mail.sending.repeating import count_unconfirmed, count_unconfirmed_notices
+from services.mail.sending.repeating import count_lost_notices, count_unconfirmed
 from services.mail.sending.transports import Outcome
 from services.mail.sending.unsubscribe_links import get_preferences
 from services.mail.texts.kinds import KINDS
@@ -50,7 +52,7 @@ def run_jobs(mail_harness: MailHarness, travel: Travel, rounds: int = 6) -> None
 
 def counts(mail_harness: MailHarness) -> dict[str, int]:
     with mail_harness.database.read_only() as session:
-        return {"all": count_unconfirmed(session), "notices": count_unconfirmed_notices(session)}
+        return {"all": count_unconfirmed(session), "notices": count_lost_notices(session)}
 
 
 @pytest.mark.parametrize("kind", ["passkey_registered", "cancelled", "moved"])
@@ -150,12 +152,31 @@ def test_notice_that_waited_in_a_backup_is_sent_after_the_restore(
     assert len(smtp.received(person.email)) == 1
 
 
+def test_cancellation_is_sent_after_the_relay_was_down_for_weeks(
+    mail_harness: MailHarness, smtp: SmtpServer, travel: Travel
+) -> None:
+    person = queue(mail_harness, "cancelled", "")
+    travel(days=20)
+    mail_harness.send()
+    assert len(smtp.received(person.email)) == 1
+
+
+def test_notice_that_cannot_be_built_is_counted(
+    mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Composer, "compose", Mock(side_effect=KeyError))
+    queue(mail_harness, "passkey_registered", "")
+    mail_harness.write("mailing")
+    mail_harness.send()
+    assert counts(mail_harness)["notices"] == 1
+
+
 def test_every_urgent_security_notice_is_repeated() -> None:
     notices = [kind for kind in KINDS.values() if kind.is_security and kind.priority == URGENT]
     assert notices
-    assert [kind.name for kind in notices if not kind.repeats_if_unknown] == []
+    assert [kind.name for kind in notices if not kind.must_arrive] == []
 
 
 def test_no_question_or_mail_of_an_officer_is_repeated() -> None:
-    repeated = [kind for kind in KINDS.values() if kind.repeats_if_unknown]
+    repeated = [kind for kind in KINDS.values() if kind.must_arrive]
     assert [kind.name for kind in repeated if kind.asks_question or kind.sent_by_officers] == []

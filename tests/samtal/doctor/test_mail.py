@@ -91,9 +91,9 @@ def test_refusing_relay_is_reported_with_its_reply() -> None:
 
 
 def test_unconfirmed_mail_is_counted_and_only_notices_alert_the_operator() -> None:
-    mailings = unconfirmed_finding({"unconfirmed": 5, "unconfirmed_notices": 0})
+    mailings = unconfirmed_finding({"unconfirmed": 5, "lost_notices": 0})
     assert mailings.remark == "note"
     assert mailings.text.startswith("5 messages")
-    notices = unconfirmed_finding({"unconfirmed": 5, "unconfirmed_notices": 2})
+    notices = unconfirmed_finding({"unconfirmed": 5, "lost_notices": 2})
     assert notices.remark == "to do"
     assert notices.text.startswith("2 notices")

@@ -113,6 +113,17 @@ class DomainEvent:
         return {as_published(n): value for n, value in vars(self).items() if value is not None}
 
 
+def routing_keys_of(source: str, base: type[DomainEvent] = DomainEvent) -> set[str]:
+    """Return the routing keys of a service's events. The service must have been imported."""
+    keys = set()
+    for event_class in base.__subclasses__():
+        keys |= routing_keys_of(source, event_class)
+        is_published = hasattr(event_class, "event_name")
+        if is_published and getattr(event_class, "event_source", None) == source:
+            keys.add(event_class.routing_key())
+    return keys
+
+
 Data_co = TypeVar("Data_co", covariant=True)
 
 

@@ -7,6 +7,7 @@ from the publisher's database. The publisher's side is in `feed_responses.py`.
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Protocol
 from uuid import UUID
 
@@ -17,6 +18,7 @@ from infra.database import Database
 from infra.events import feed_table
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
+from infra.localisation import clock
 from infra.observability.outage_tracker import Dependency
 
 TIMEOUT_SECONDS = 10
@@ -28,7 +30,13 @@ class Feed(Protocol):
     """The log of all events that one service has published, in order."""
 
     def read(
-        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+        self,
+        after: int,
+        limit: int,
+        names: Collection[str] | None = None,
+        epoch: str | None = None,
+        *,
+        since: datetime | None = None,
     ) -> Page:
         """Return the events after position `after`. Raises OSError if the service is unreachable.
 
@@ -36,6 +44,8 @@ class Feed(Protocol):
 
         Pass the `epoch` of the last event read. After a failover or a restore, positions are reused
         under a new epoch, so events could otherwise be missed.
+
+        With `since`, the page begins no earlier than at the first event of that time or later.
         """
 
 
@@ -54,10 +64,16 @@ class LocalFeed:
     database: Database
 
     def read(
-        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+        self,
+        after: int,
+        limit: int,
+        names: Collection[str] | None = None,
+        epoch: str | None = None,
+        *,
+        since: datetime | None = None,
     ) -> Page:
         with self.database.read_only() as session:
-            return feed_table.read(session, after, limit, names, epoch)
+            return feed_table.read(session, after, limit, names, epoch, since=since)
 
 
 class RemoteFeed:
@@ -73,13 +89,20 @@ class RemoteFeed:
         self._http = requests.Session()
 
     def read(
-        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+        self,
+        after: int,
+        limit: int,
+        names: Collection[str] | None = None,
+        epoch: str | None = None,
+        *,
+        since: datetime | None = None,
     ) -> Page:
         query = {
             "after": after,
             "epoch": epoch,
             "limit": limit,
             "names": None if names is None else ",".join(sorted(names)),
+            "since": None if since is None else clock.rfc3339(since),
         }
         headers = {"Authorization": f"Bearer {self._token()}"}
         try:

@@ -5,14 +5,15 @@ and `lines` to answer `GET /events.jsonl`.
 """
 
 from collections.abc import Collection
+from datetime import datetime
 from typing import NamedTuple
 
 import orjson
 
-from infra.core.errors import Forbidden
+from infra.core.errors import Forbidden, invalid
 from infra.database import Database
 from infra.events import feed_table
-from infra.events.event import routing_key
+from infra.events.event import routing_key, routing_keys_of
 from infra.events.feed import END_OF_FEED
 from infra.events.feed_table import Page
 
@@ -45,6 +46,14 @@ def select_names(
     return names or granted
 
 
+def check_names_exist(source: str, names: Collection[str] | None) -> None:
+    """Raise Invalid if `source` has no event of one of these names, which would match nothing."""
+    known = routing_keys_of(source)
+    if not known.issuperset(names or ()):
+        text = f"One of these is no event of {source}. Choose from: {', '.join(sorted(known))}."
+        raise invalid("names", text)
+
+
 def render(page: Page) -> bytes:
     """Build the response body of `GET /events`, reusing the events' stored JSON."""
     items = b",".join(entry.body for entry in page.entries)
@@ -65,6 +74,8 @@ class Unread(NamedTuple):
     after: int
     epoch: str | None = None
     end: int = END_OF_FEED
+    since: datetime | None = None
+    """The time from which to begin. Only the first batch needs it."""
 
 
 def lines(
@@ -77,9 +88,11 @@ def lines(
     The stream ends where the feed ended at the first call. The token is checked only at the start,
     so a slow reader could otherwise get events that were published after it was revoked.
     """
-    after, epoch, end = unread
+    after, epoch, end, since = unread
     with database.read_only() as session:
-        page = feed_table.read(session, after, STREAM_BATCH_SIZE, names, epoch, counting=False)
+        page = feed_table.read(
+            session, after, STREAM_BATCH_SIZE, names, epoch, since=since, counting=False
+        )
     end = min(end, page.head)
     batch = b"".join(entry.body + b"\n" for entry in page.entries if entry.position <= end)
     rest = Unread(page.next, page.epoch, end) if page.next < end else None

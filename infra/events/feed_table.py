@@ -7,13 +7,14 @@ may have lost events, which includes every restart of the database (see `epochs.
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import NamedTuple, cast
 from uuid import UUID
 
 import orjson
 from sqlalchemy import (
     BigInteger,
+    Index,
     String,
     Table,
     Text,
@@ -30,6 +31,12 @@ from infra.localisation import clock
 
 SCAN_POSITIONS = 100_000
 """The maximum number of positions that one read scans when it filters by event name."""
+
+CHECKPOINT_INTERVAL = 1000
+"""The feed gets a `FeedCheckpoint` whenever its head passes a multiple of this."""
+
+MAX_CHECKPOINT_GAP = 10_000
+"""The most events that are read to add one checkpoint. It exceeds the relay's largest batch."""
 
 
 class FeedRow(Base):
@@ -85,6 +92,21 @@ class EmptyEpoch(Base):
 
     epoch: Mapped[str] = mapped_column(String(36), primary_key=True)
     since: Mapped[int] = mapped_column(BigInteger)
+
+
+class FeedCheckpoint(Base):
+    """The latest time of all events up to a position, with which `position_before` finds a time.
+
+    The events' own times cannot be searched by bisection, because they do not always rise. An event
+    gets its time before its transaction commits, and a clock can be wrong. If four events have the
+    times 10, 40, 20 and 50, their `latest_time` would be 10, 40, 40 and 50, which never falls.
+    """
+
+    __tablename__ = "feed_checkpoint"
+    __table_args__ = (Index("feed_checkpoint_by_time", "latest_time", "position"),)
+
+    position: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    latest_time: Mapped[datetime] = mapped_column(UtcDateTime)
 
 
 # Statements on Core tables take half the time of statements on mapped classes.
@@ -154,6 +176,7 @@ def read(
     names: Collection[str] | None = None,
     epoch: str | None = None,
     *,
+    since: datetime | None = None,
     counting: bool = True,
 ) -> Page:
     """Return a page of the events whose position is greater than `after`.
@@ -163,6 +186,8 @@ def read(
 
     `epoch` is the epoch in which the reader reached `after`. See `resume_position`.
 
+    With `since`, the page begins no earlier than at the first event of that time or later.
+
     With `counting=True`, the page also gives the number of events in the outbox. That count needs a
     table scan.
     """
@@ -170,6 +195,8 @@ def read(
     pending = current.pending if counting else 0
     if epoch is not None and epoch != current.epoch:
         after = resume_position(session, after, epoch)
+    if since is not None:
+        after = max(after, position_before(session, since, current.head))
     # Without a filter, the next `limit` positions hold exactly `limit` events.
     positions_to_scan = limit if names is None else SCAN_POSITIONS
     last = min(after + positions_to_scan, current.head)
@@ -220,3 +247,44 @@ def resume_position(session: Session, after: int, epoch: str) -> int:
         select(func.min(FeedEpoch.since)).where(FeedEpoch.since > since)
     )
     return after if next_epoch_since is None else min(after, next_epoch_since - 1)
+
+
+def position_before(session: Session, since: datetime, head: int) -> int:
+    """Return the position just before the first event whose time is `since` or later.
+
+    Without such an event, the result is `head`. Only the events between two checkpoints are read.
+    """
+    since = since.astimezone(UTC)  # SQLite ignores time zones.
+    last_earlier_checkpoint = (
+        select(FeedCheckpoint.position)
+        .where(FeedCheckpoint.latest_time < since)
+        .order_by(FeedCheckpoint.latest_time.desc(), FeedCheckpoint.position.desc())
+        .limit(1)
+    )
+    # The event comes before the next checkpoint, so one round is enough, unless checkpoints are
+    # missing. Each round has both bounds, so that no query plan can read the whole feed.
+    for after in range(session.scalar(last_earlier_checkpoint) or 0, head, MAX_CHECKPOINT_GAP):
+        in_round = FEED.c.position.between(after + 1, min(after + MAX_CHECKPOINT_GAP, head))
+        first = session.scalar(
+            select(func.min(FEED.c.position)).where(in_round, FEED.c.time >= since)
+        )
+        if first is not None:
+            return int(first) - 1
+    return head
+
+
+def add_checkpoint_if_due(session: Session, old_head: int, head: int) -> None:
+    """Add a checkpoint if the feed has grown enough. The caller must have locked `FeedHead`."""
+    if head // CHECKPOINT_INTERVAL == old_head // CHECKPOINT_INTERVAL:
+        return
+    last = session.scalar(select(FeedCheckpoint).order_by(FeedCheckpoint.position.desc()).limit(1))
+    after = last.position if last else 0
+    # A version without checkpoints may have added many events. They are then covered bit by bit.
+    position = min(head, after + MAX_CHECKPOINT_GAP)
+    if position <= after:
+        return
+    query = select(func.max(FEED.c.time)).where(FEED.c.position.between(after + 1, position))
+    latest_time = session.scalars(query).one()
+    if last:
+        latest_time = max(latest_time, last.latest_time)
+    session.add(FeedCheckpoint(position=position, latest_time=latest_time))

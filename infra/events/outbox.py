@@ -21,7 +21,7 @@ from infra.database import Base, BigKey, UtcDateTime, insert_all, partitions
 from infra.database.changes import CHANGED
 from infra.events import epochs
 from infra.events.event import DomainEvent, Event
-from infra.events.feed_table import FEED, HEAD
+from infra.events.feed_table import FEED, HEAD, add_checkpoint_if_due
 from infra.formats import json
 from infra.localisation import clock
 from infra.observability import record_log
@@ -146,6 +146,7 @@ def sequence(session: Session, limit: int = 1000) -> int:
         count = _move_on_sqlite(session, head, limit)
     else:
         count = _move_on_postgresql(session, head, limit, partitioned_until)
+    add_checkpoint_if_due(session, head, head + count)
     session.info[SEQUENCED] = count > 0
     return count
 

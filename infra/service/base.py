@@ -11,6 +11,7 @@ mixin inherits from `Service`. `Service` gives them three things:
 from collections.abc import Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Annotated, Any, ClassVar
 from uuid import UUID
 
@@ -32,11 +33,13 @@ from infra.database.queries import subtree_condition
 from infra.events import feed_responses, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
+from infra.localisation.time_fields import DayOrInstant
 from infra.observability import outages
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
+from infra.security.public_keys import SERVICE_PREFIX
 from infra.service.conflicts import check_overrides, check_routes
 from infra.service.dead_letters import DeadLetters
 from infra.service.dependencies import (
@@ -99,6 +102,8 @@ class FeedQuery:
     """The feed position of the last event that you have read."""
     epoch: UUID | None = None
     """The `epoch` field of the last event you read, so that a failover or restore skips none."""
+    since: Annotated[datetime | None, DayOrInstant()] = None
+    """Begin at the first event of this day or instant, such as `2026-05-01T12:00:00Z`, or later."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -286,14 +291,19 @@ class Service(DeadLetters, UnitAccess):
         """
         names = feed_responses.select_names(self.name, self.caller.events, query.names)
         self._require_party_wide_token()
+        # During an upgrade, a newer service may ask for an event that this version lacks.
+        if not self.caller.subject.startswith(SERVICE_PREFIX):
+            feed_responses.check_names_exist(self.name, query.names)
         start = _start_of(query)
         with self.database.read_only() as session:
-            page = feed_table.read(session, start.after, query.limit, names, start.epoch)
+            page = feed_table.read(
+                session, start.after, query.limit, names, start.epoch, since=start.since
+            )
         return RawResponse(feed_responses.render(page), "application/json")
 
     @http("GET", "/events.jsonl", "events:read", in_stable_api=True)
     def export_event_lines(self, query: FeedQuery) -> RawResponse:
-        """Stream the events after a position as JSON Lines, limited to the granted event types."""
+        """Stream the events of the granted types as JSON Lines, from a position or a time."""
         names = feed_responses.select_names(self.name, self.caller.events)
         self._require_party_wide_token()
         start = _start_of(query)
@@ -317,4 +327,4 @@ class Service(DeadLetters, UnitAccess):
 def _start_of(query: FeedQuery) -> feed_responses.Unread:
     """Return the place in the feed after which the caller wants to read."""
     epoch = None if query.epoch is None else str(query.epoch)
-    return feed_responses.Unread(query.after, epoch)
+    return feed_responses.Unread(query.after, epoch, since=query.since)

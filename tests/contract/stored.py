@@ -26,6 +26,7 @@ PLUMBING = {
     "outbox",
     "feed",
     "feed_1",
+    "feed_checkpoint",
     "published",
     "processed_events",
     "cursor",

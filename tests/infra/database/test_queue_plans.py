@@ -1,6 +1,7 @@
 """The queries on queue-like tables stay cheap when PostgreSQL's statistics show an empty queue."""
 
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from uuid import UUID
 
@@ -11,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.events import dead_letters, feed_table, outbox
+from infra.events.relay import BATCH_SIZE
 from infra.programme.tree import ROOT, Tree
 from services.access.webhooks.deliverer import PAGE_SIZE
 from services.mail.messages import deliveries
@@ -161,6 +163,18 @@ def test_webhook_delivery_reads_few_events(filled: Filled) -> None:
         assert outbox.sequence(session, QUEUED) == QUEUED
     read = partial(feed_table.read, after=QUEUED // 2, limit=PAGE_SIZE)
     assert rows_read(database, read) < MAX_ROWS_READ
+
+
+@pytest.mark.parametrize("seconds", [0, QUEUED // 2, 2 * QUEUED])
+def test_finding_a_time_reads_few_events(filled: Filled, seconds: int) -> None:
+    start = datetime(2020, 1, 1, tzinfo=UTC)
+    events = EVENTS.replace("now()", f"timestamptz '{start}' + n * interval '1 s'")
+    database = filled("training", [], [events])
+    for _ in range(QUEUED // BATCH_SIZE):
+        with database.transaction() as session:
+            outbox.sequence(session, BATCH_SIZE)
+    read = partial(feed_table.read, after=0, limit=1, since=start + timedelta(seconds=seconds))
+    assert rows_read(database, read) < 2 * feed_table.MAX_CHECKPOINT_GAP
 
 
 @pytest.mark.parametrize("earlier", [[], [MESSAGES.format("true") + EARLIER_SERIES]], ids=len)

@@ -14,6 +14,8 @@ import pytest
 import requests
 
 from infra.config import SERVICES
+from infra.config.secrets import Secrets
+from infra.security.auth import Tokens
 from infra.transport.api.admission import MAX_BODY_MEMORY
 from infra.transport.api.declaration import SMALL_BODY
 from tests.conftest import System
@@ -322,6 +324,29 @@ def test_feed_can_be_filtered_by_event_name(embedded: System) -> None:
     assert {event["type"] for event in page.json()["items"]} == {"membership.unit_registered.v1"}
     invalid = embedded.call("GET", "membership", "/events?names=unit_changed,")
     assert "names" in problem(invalid, 422)["errors"]
+
+
+def test_unknown_event_name_is_refused_unless_a_service_asks(embedded: System) -> None:
+    path = "/events?names=unit_registered,unit_regstered&limit=1"
+    refusal = problem(embedded.call("GET", "membership", path), 422)
+    assert "member_joined" in refusal["errors"]["names"][0]
+    newer_service = Tokens(Secrets(token_key=TOKEN_KEY)).for_service("mail")
+    assert embedded.call("GET", "membership", path, token=newer_service).json()["items"]
+
+
+@pytest.mark.parametrize("path", ["/events", "/events.jsonl"])
+def test_feed_can_be_read_from_a_day_or_an_instant(embedded: System, path: str) -> None:
+    def read(since: str) -> requests.Response:
+        return embedded.call("GET", "membership", f"{path}?since={since}")
+
+    first = embedded.call("GET", "membership", "/events?limit=1").json()["items"][0]
+    assert first["id"] in read(first["time"]).text
+    assert first["id"] in read("2001-01-01").text
+    later = read("9999-12-31")
+    assert later.ok
+    assert "specversion" not in later.text
+    for wrong in ("yesterday", "2026-02-30", "2026-05-01T12:00:00", "0001-01-01T00:00:00%2B02:00"):
+        assert "since" in problem(read(wrong), 422)["errors"]
 
 
 def test_request_id_is_copied_to_response_and_event(embedded: System) -> None:

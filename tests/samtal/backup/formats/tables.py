@@ -11,6 +11,7 @@ from tests.samtal.backup.installation import CIPHER
 
 SHORT_LIVED = {
     "outbox": "events, until they are in the feed",
+    "feed_checkpoint": "one row for every thousand events, which a small feed lacks",
     "fact_change": "a job's queue, which it empties within seconds",
     "unchecked_reading": "a job's queue, which it empties within seconds",
     "job_fault": "until the job's next successful run",

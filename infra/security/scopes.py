@@ -41,6 +41,7 @@ SCOPES = (
     "metrics:mail",
     "access:invite",  # Manage canvass links and their sessions.
     "access:settings",  # Manage connections and webhooks.
+    "access:webhook",  # Read a webhook's state. Every connection can read that of its own.
     "access:mail",
     "mail:invite",  # Send invitations.
     "mail:send",  # Send mailings.
@@ -76,6 +77,8 @@ INCLUDED_SCOPES = {
     ),
     "training:write": ("training:offer",),
     "mail:send": ("mail:invite",),
+    "access:settings": ("access:webhook",),
+    "connection": ("access:webhook",),  # STABLE_ONLY, which every connection's token has.
 }
 """Maps each broad scope to the narrower scopes that it includes.
 

@@ -12,6 +12,7 @@ from infra.localisation import clock
 from samtal.client import Client, Json, Refused
 from samtal.integrations import event_types
 from samtal.terminal import stdout_console
+from services.access.webhooks.models import CONTENT_TYPES
 
 SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 MAX_SECONDS = 366 * 86400
@@ -19,6 +20,11 @@ MAX_SECONDS = 366 * 86400
 EVENTS = event_types.option("The events to send.", required=True)
 HEADER = click.option(
     "--header", help="The name of a secret header to send. Type or pipe its value when asked."
+)
+CONTENT_TYPE = click.option(
+    "--content-type",
+    type=click.Choice(CONTENT_TYPES),
+    help="A new webhook gets the first. A receiver built on a CloudEvents SDK needs the second.",
 )
 
 
@@ -54,10 +60,20 @@ def command() -> None:
 @click.argument("url")
 @EVENTS
 @HEADER
+@CONTENT_TYPE
 @click.option("--from-start", is_flag=True, help="Start with the first event ever published.")
-def add(name: str, url: str, events: list[str], header: str | None, from_start: bool) -> None:
+def add(
+    name: str,
+    url: str,
+    events: list[str],
+    header: str | None,
+    content_type: str | None,
+    from_start: bool,
+) -> None:
     """Send new events to URL, and print the signing secret."""
     body = {"url": url, "events": events, "from_start": from_start, **_read_header(header)}
+    if content_type:
+        body["content_type"] = content_type
     missing = f"There is no connection {name}. First run: samtal connection add {name}"
     click.echo(_call("POST", name, "", body, missing)["secret"])
 
@@ -67,11 +83,22 @@ def add(name: str, url: str, events: list[str], header: str | None, from_start: 
 @click.argument("url")
 @EVENTS
 @HEADER
+@CONTENT_TYPE
 @click.option("--no-header", is_flag=True, help="Remove the present secret header.")
-def change(name: str, url: str, events: list[str], header: str | None, no_header: bool) -> None:
+def change(
+    name: str,
+    url: str,
+    events: list[str],
+    header: str | None,
+    content_type: str | None,
+    no_header: bool,
+) -> None:
     """Replace a webhook's URL and event types. Its secret and undelivered events are kept."""
     removal = {"header": None} if no_header else {}
-    _call("PUT", name, "", {"url": url, "events": events, **removal, **_read_header(header)})
+    body = {"url": url, "events": events, **removal, **_read_header(header)}
+    if content_type:
+        body["content_type"] = content_type
+    _call("PUT", name, "", body)
 
 
 @command.command("test")
@@ -120,10 +147,27 @@ def list_webhooks() -> None:
 @command.command("replay")
 @click.argument("name")
 @click.option("--source", type=click.Choice(SERVICES), help="Only this service's feed.")
-@click.option("--after", type=int, help="Continue after this position.")
-def replay(name: str, source: str | None, after: int | None) -> None:
-    """Restart delivery to a webhook now. Use --after to resend or skip events."""
-    _call("POST", name, "/replay", {"source": source, "after": after})
+@click.option("--since", help="Send again from this day or instant, such as 2026-05-01T12:00:00Z.")
+@click.option("--after", type=int, help="Continue after this position, to resend or skip events.")
+def replay(name: str, source: str | None, since: str | None, after: int | None) -> None:
+    """Restart delivery to a webhook now. With --since or --after, send events again."""
+    body = {"source": source, "since": since, "after": after}
+    moves = _call("POST", name, "/replay", body)["moves"]
+    for move in moves:
+        click.echo(f"{move['source']}: {_describe_move(move)}")
+    if not moves:
+        click.echo(f"{name} continues where it was. No delivered event will be sent again.")
+
+
+def _describe_move(move: Json) -> str:
+    old_position = move["from_position"]
+    position = move["to_position"]
+    if position == old_position:
+        return f"stays at position {position}, so no delivered event will be sent again"
+    events = "1 event" if move["count"] == 1 else f"{move['count']:,} events"
+    limit = "" if move["is_count_exact"] else "at most "
+    fate = "sent again" if position < old_position else "skipped"
+    return f"from position {old_position} to {position}, {limit}{events} will be {fate}"
 
 
 @command.command("remove")

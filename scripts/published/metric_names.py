@@ -9,6 +9,7 @@ from prometheus_client.metrics import MetricWrapperBase
 from infra.domain import mailed_codes
 from infra.observability import telemetry
 from services.access.members import owners
+from services.access.webhooks import gauges
 from services.mail.messages import deliveries, delivery_counts
 from services.metrics.goals import entrypoints
 
@@ -19,6 +20,7 @@ MODULES: tuple[ModuleType, ...] = (
     delivery_counts,
     mailed_codes,
     owners,
+    gauges,
 )
 SUFFIXES = {"counter": ("_total",), "gauge": ("",), "histogram": ("_bucket", "_sum", "_count")}
 

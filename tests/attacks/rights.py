@@ -84,6 +84,7 @@ FROM_THE_ROOT = {
     "POST /connections/{name}/secret",
     "DELETE /connections/{name}",
     "GET /webhooks",
+    "GET /webhooks/{connection}",
     "POST /connections/{name}/webhook",
     "PUT /connections/{name}/webhook",
     "DELETE /connections/{name}/webhook",

@@ -254,6 +254,22 @@ tests:
               summary: More than 1,000 wrong codes were entered in the past hour
               runbook: docs/operating/runbook.md#codesguessed
 
+  - name: a webhook alerts if it keeps failing, but not if a retry succeeds
+    interval: 1m
+    input_series:
+      - {series: 'samtal_webhook_failures{webhook="atlas", source="campaign", instance="a"}', values: "0 4x60"}
+      - {series: 'samtal_webhook_failures{webhook="atlas", source="campaign", instance="b"}', values: "0 4x60"}
+      - {series: 'samtal_webhook_failures{webhook="fees", source="membership", instance="a"}', values: "0 4x36 0x24"}
+    alert_rule_test:
+      - {eval_time: 40m, alertname: WebhookFails}
+      - eval_time: 50m
+        alertname: WebhookFails
+        exp_alerts:
+          - exp_labels: {severity: warning, webhook: atlas, source: campaign}
+            exp_annotations:
+              summary: The webhook atlas keeps failing to take the events of campaign
+              runbook: docs/operating/runbook.md#webhookfails
+
   - name: a suspension alerts unless it is lifted at once
     interval: 1m
     input_series:

@@ -149,3 +149,12 @@ groups:
         annotations:
           summary: "A connection or webhook is suspended"
           runbook: docs/operating/runbook.md#connectionsuspended
+
+      # The doctor waits as long. A replay makes the lag jump, so the lag has no alert.
+      - alert: WebhookFails
+        expr: max by (webhook, source) (samtal_webhook_failures) > 0
+        for: 45m
+        labels: {severity: warning}
+        annotations:
+          summary: "The webhook {{ $labels.webhook }} keeps failing to take the events of {{ $labels.source }}"
+          runbook: docs/operating/runbook.md#webhookfails

@@ -12,6 +12,7 @@ COMMON = {
     "code": "The unit's code.",
     "unit": "The code of the unit that it belongs to.",
     "key": "The goal's key, as `GET /goals` lists it.",
+    "connection": "The connection's name, which is its client id.",
     "year": "The calendar year.",
     "version": "A number that increases with each change.",
     "title": "The name that people see.",

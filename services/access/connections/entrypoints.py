@@ -130,11 +130,6 @@ class ConnectionEntrypoints(AccessBase):
             session.info[UNCHANGED] = not has_changed
         return False  # There is no next batch.
 
-    def read_gauges(self) -> None:
-        super().read_gauges()
-        with self.database.read_only() as session:
-            owners.SUSPENDED.set(owners.count_suspended(session))
-
     def _fetch_goal_export(
         self, file_name: str, authorization: str, query: dict[str, str]
     ) -> RawResponse:

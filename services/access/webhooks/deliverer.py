@@ -10,6 +10,7 @@ takes three steps for each event:
 """
 
 from collections.abc import Collection, Mapping
+from contextlib import closing
 from contextvars import copy_context
 from datetime import datetime, timedelta
 from http import HTTPStatus
@@ -26,7 +27,7 @@ from infra.core.ids import new_id
 from infra.database import DATABASE_ERRORS, Database
 from infra.events.event import type_of
 from infra.events.feed import Feed
-from infra.events.feed_table import Entry, Page
+from infra.events.feed_table import Entry
 from infra.localisation import clock
 from infra.observability import outages
 from infra.observability.correlation_ids import trace_fields
@@ -39,8 +40,14 @@ from services.access.webhooks.leases import (
     record_and_release,
     take_lease,
 )
-from services.access.webhooks.models import NO_FAILURE, FeedPosition, Webhook
-from services.access.webhooks.sender import SendFailed, send
+from services.access.webhooks.models import (
+    KEPT_ATTEMPTS,
+    NO_FAILURE,
+    FeedPosition,
+    StoredAttempt,
+    Webhook,
+)
+from services.access.webhooks.sender import Sender, SendFailed
 from services.access.webhooks.url_policy import Network
 
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
@@ -94,6 +101,11 @@ class Deliverer:
 
         Returns False if there were no new events, or if the page was not delivered completely.
         """
+        # A connection lasts for only one page, so that a change of the host's address is noticed.
+        with closing(Sender(self.allowed)) as sender:
+            return self._deliver_page(key, sender)
+
+    def _deliver_page(self, key: Key, sender: Sender) -> bool:
         with self._database.read_only() as session:
             feed_position = session.get(FeedPosition, key)
             webhook = session.get(Webhook, key.webhook)
@@ -101,7 +113,8 @@ class Deliverer:
             # The webhook was removed concurrently.
             return False
         position = feed_position.position  # Advances below, whereas `feed_position` is not reread.
-        entries = self.read(key.source, position, feed_position.epoch).entries
+        feed = self.feed_of(key.source)
+        entries = feed.read(position, PAGE_SIZE, epoch=feed_position.epoch).entries
         for entry in entries:
             # Skip unwanted events without writing to the database. The page's last entry is always
             # recorded, though, or the same page would be read again.
@@ -113,14 +126,14 @@ class Deliverer:
             lease = take_lease(self._database, key, position)
             if lease is None:
                 return False
-            has_advanced = self._send_and_record(lease, feed_position, entry)
+            has_advanced = self._send_and_record(sender, lease, feed_position, entry)
             if not has_advanced:
                 return False
             position = entry.position
         return bool(entries)
 
     def send_test(self, webhook: Webhook) -> int:
-        """Send a test event, which is in no feed. Returns and raises as `send` does."""
+        """Send a test event, which is in no feed. Returns and raises as `Sender.send` does."""
         event_id = new_id()
         event = {
             "specversion": "1.0",
@@ -132,14 +145,14 @@ class Deliverer:
         }
         body = orjson.dumps(event)
         entry = Entry(position=0, event_id=event_id, name=TEST_EVENT, body=body, epoch="")
-        with time_limit(TEST_SECONDS):
-            return send(webhook.url, self._secrets(webhook), entry, self.allowed)
+        with time_limit(TEST_SECONDS), closing(Sender(self.allowed)) as sender:
+            return self._send(sender, webhook, entry)
 
-    def read(self, source: str, after: int, epoch: str | None = None) -> Page:
-        """Return a page of the source's feed. Raises OSError if the source is down."""
+    def feed_of(self, source: str) -> Feed:
+        """Return a service's feed. Raises OSError if that service has not started."""
         if source not in self._feeds:
             raise ConnectionError(f"{source} does not run in this process")
-        return self._feeds[source].read(after, PAGE_SIZE, epoch=epoch)
+        return self._feeds[source]
 
     def _due(self) -> set[Key]:
         query = select(FeedPosition.webhook, FeedPosition.source).where(due_condition())
@@ -166,17 +179,20 @@ class Deliverer:
                 log.warning("webhook_paused", **key._asdict(), error=type(error).__name__)
             self.stopping.wait(ERROR_PAUSE_SECONDS)
 
-    def _send_and_record(self, lease: Lease, feed_position: FeedPosition, entry: Entry) -> bool:
+    def _send_and_record(
+        self, sender: Sender, lease: Lease, feed_position: FeedPosition, entry: Entry
+    ) -> bool:
         """Send `entry` if the webhook wants it, and move past it. Returns False on a failure."""
         webhook = lease.webhook  # Read again with the lease, so it may no longer want the event.
         columns: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
         if _is_wanted(webhook, feed_position, entry):
             try:
-                status = send(webhook.url, self._secrets(webhook), entry, self.allowed)
+                status = self._send(sender, webhook, entry)
             except SendFailed as error:
                 self._record_failure(lease, entry, error)
                 return False
             columns["delivered_at"] = clock.now()
+            columns["attempts"] = _with_attempt(lease, entry, status)
             _log_delivery(lease.key, entry, status)
         record_and_release(self._database, lease, columns)
         return True
@@ -186,7 +202,14 @@ class Deliverer:
         failures = lease.earlier_failures + 1
         retry_at = _next_retry(failures, error)
         # Truncate the error to fit the column, because it can contain a long host name.
-        columns = {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}
+        reason = str(error)[:200]
+        columns = {
+            "failures": failures,
+            "failing_since": lease.failing_since or clock.now(),
+            "retry_at": retry_at,
+            "error": reason,
+            "attempts": _with_attempt(lease, entry, error.status, reason),
+        }
         has_stopped_delivery = False
         try:
             is_recorded = record_and_release(self._database, lease, columns)
@@ -201,6 +224,9 @@ class Deliverer:
                 exhausted=has_stopped_delivery,
                 error=str(error),
             )
+
+    def _send(self, sender: Sender, webhook: Webhook, entry: Entry) -> int:
+        return sender.send(webhook.url, webhook.content_type, self._secrets(webhook), entry)
 
     def _secrets(self, webhook: Webhook) -> signing_secrets.SigningSecrets:
         try:
@@ -231,6 +257,25 @@ def _next_retry(failures: int, error: SendFailed) -> datetime | None:
         return None
     asked_seconds = min(error.retry_after_seconds, MAX_RETRY_AFTER_SECONDS)
     return clock.now() + timedelta(seconds=max(asked_seconds, RETRY_DELAYS_SECONDS[failures - 1]))
+
+
+def _with_attempt(
+    lease: Lease, entry: Entry, status: int | None, error: str | None = None
+) -> list[StoredAttempt]:
+    """Return the latest attempts, with a new one first. An anonymous event's time is not kept."""
+    request_id = orjson.loads(entry.body).get("correlationid")
+    if not trace_fields(request_id):
+        return list(lease.earlier_attempts)
+    attempt = StoredAttempt(
+        at=clock.rfc3339(clock.now()),
+        position=entry.position,
+        event_id=str(entry.event_id),
+        type=type_of(lease.key.source, entry.name),
+        request_id=request_id,
+        http_status=status,
+        error=error,
+    )
+    return [attempt, *lease.earlier_attempts][:KEPT_ATTEMPTS]
 
 
 def _log_delivery(key: Key, entry: Entry, status: int) -> None:

@@ -1,7 +1,7 @@
 """The routes that manage webhooks, and the provider that runs their deliverer.
 
-Only a party chair or the operator may use the routes. The use cases check that, and also the
-caller's recent authentication, when they lock the webhook.
+A connection may read the state of its own webhook. Only a party chair or the operator may use the
+other routes. The use cases check that, and recent authentication, when they lock the webhook.
 """
 
 from ipaddress import ip_network
@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.config.secrets import derive_webhook_keys
-from infra.core.errors import ConfigError, Unavailable, invalid
+from infra.core.errors import ConfigError, NotFound, Unavailable, invalid
 from infra.events.feed import END_OF_FEED
 from infra.security.encryption import Cipher
 from infra.service import http
@@ -23,9 +23,11 @@ from infra.validation.schema import EmptyRequest
 from services.access.connections.new_secrets import secret_bytes
 from services.access.connections.use_cases import check_manager
 from services.access.dependencies import AccessBase
-from services.access.webhooks import permissions, schemas, signing_secrets, use_cases
+from services.access.members import owners
+from services.access.webhooks import permissions, replays, schemas, signing_secrets, use_cases
 from services.access.webhooks.deliverer import Deliverer
-from services.access.webhooks.models import Webhook
+from services.access.webhooks.gauges import read_webhook_gauges
+from services.access.webhooks.models import FeedPosition, Webhook
 from services.access.webhooks.sender import SendFailed
 from services.access.webhooks.url_policy import HostNotFound, UrlRefused, parse, resolve
 from services.access.webhooks.use_cases import FeedStart
@@ -70,6 +72,18 @@ class WebhookEntrypoints(AccessBase):
             use_cases.describe(session, self.deliverer.cipher, webhook) for webhook in webhooks
         ]
         return schemas.WebhookList(items=items)
+
+    @http("GET", "/webhooks/<connection>", "access:webhook", in_stable_api=True)
+    def get_webhook_state(self, session: Session, connection: str) -> schemas.WebhookState:
+        """Get the state of a connection's webhook, with its recent attempts.
+
+        Every connection has the scope, but only for its own webhook.
+        """
+        permissions.check_may_read(session, self.caller, connection)
+        webhook = session.get(Webhook, connection)
+        if webhook is None:
+            raise NotFound("The connection has no webhook. Ask the party's chair to add one.")
+        return use_cases.describe_state(session, webhook)
 
     @http("POST", "/connections/<name>/webhook", "access:settings")
     def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
@@ -131,17 +145,18 @@ class WebhookEntrypoints(AccessBase):
         return schemas.WebhookSecret(secret=secret)
 
     @http("POST", "/connections/<name>/webhook/replay", "access:settings")
-    def replay_webhook(
-        self, session: Session, name: str, body: schemas.ReplayRequest
-    ) -> schemas.WebhookResponse:
-        """Resume a failed or stopped delivery now. Needs recent authentication."""
-        webhook = use_cases.get_for_change(session, self.caller, name)
-        permissions.check_not_suspended(webhook)
-        # Any chair may resume a webhook, but moving its position resends or skips events.
-        if body.after is not None:
-            permissions.check_may_follow(self.caller, webhook.events)
-        use_cases.replay(session, webhook, body)
-        return use_cases.describe(session, self.deliverer.cipher, webhook)
+    def replay_webhook(self, name: str, body: schemas.ReplayRequest) -> schemas.ReplayResponse:
+        """Resume a delivery now, or resend or skip events. Needs recent authentication."""
+        moves = []
+        if body.moves_webhook:
+            with self.database.transaction() as session:
+                webhook, feeds = self._lock_for_replay(session, name, body)
+            moves = [replays.plan(self.deliverer, webhook, feed, body) for feed in feeds]
+        with self.database.transaction() as session:
+            self._lock_for_replay(session, name, body)
+            moved = replays.apply(session, name, body, moves)
+        replays.log_replays(name, moved)
+        return schemas.ReplayResponse(moves=moved)
 
     @http(
         "POST",
@@ -160,6 +175,22 @@ class WebhookEntrypoints(AccessBase):
             return schemas.WebhookTestResult(status=self.deliverer.send_test(webhook), error=None)
         except SendFailed as error:
             return schemas.WebhookTestResult(status=error.status, error=str(error))
+
+    def read_gauges(self) -> None:
+        super().read_gauges()
+        with self.database.read_only() as session:
+            owners.SUSPENDED.set(owners.count_suspended(session))
+        read_webhook_gauges(self.database, self.deliverer)
+
+    def _lock_for_replay(
+        self, session: Session, name: str, request: schemas.ReplayRequest
+    ) -> tuple[Webhook, list[FeedPosition]]:
+        webhook = use_cases.get_for_change(session, self.caller, name)
+        permissions.check_not_suspended(webhook)
+        # Any chair may resume a webhook, but moving its position resends or skips events.
+        if request.moves_webhook:
+            permissions.check_may_follow(self.caller, webhook.events)
+        return webhook, replays.choose_feeds(session, name, request)
 
     def _new_secret(self, name: str, request_id: UUID | None) -> str:
         material = secret_bytes(self.settings.secrets, self.caller, f"webhook {name}", request_id)
@@ -184,7 +215,7 @@ class WebhookEntrypoints(AccessBase):
         ends = {}
         for source in sorted(use_cases.sources_of(events)):
             try:
-                page = self.deliverer.read(source, END_OF_FEED)
+                page = self.deliverer.feed_of(source).read(END_OF_FEED, 1)
             except OSError:
                 raise Unavailable(f"{source} does not answer. Try again in a moment.") from None
             ends[source] = FeedStart(page.epoch, position=page.head)

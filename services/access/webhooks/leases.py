@@ -5,7 +5,7 @@ event, `take_lease` sets the row's `leased_until`. Afterwards, `record_and_relea
 result and clears `leased_until`. No transaction is open in between, while the event is sent.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Update, and_, or_, select, update
 
 from infra.database import Database, clock_leaps
 from infra.localisation import clock
-from services.access.webhooks.models import FeedPosition, Webhook
+from services.access.webhooks.models import FeedPosition, StoredAttempt, Webhook
 from services.access.webhooks.sender import TOTAL_SECONDS
 
 LEASE = timedelta(seconds=2 * TOTAL_SECONDS)
@@ -34,6 +34,8 @@ class Lease(NamedTuple):
     position: int
     until: datetime
     earlier_failures: int
+    failing_since: datetime | None
+    earlier_attempts: Sequence[StoredAttempt]
     webhook: Webhook
 
 
@@ -60,15 +62,16 @@ def take_lease(database: Database, key: Key, position: int) -> Lease | None:
         .filter_by(position=position)
         .where(due_condition())
         .values(leased_until=until)
-        .returning(FeedPosition.failures)
+        .returning(FeedPosition.failures, FeedPosition.failing_since, FeedPosition.attempts)
     )
     with database.transaction() as session:
-        earlier_failures = session.scalar(statement)
-        if earlier_failures is None:  # No row was updated.
+        leased = session.execute(statement).one_or_none()
+        if leased is None:
             return None
         # Read the webhook again, because it can be changed in the middle of a page.
         webhook = session.get_one(Webhook, key.webhook)
-    return Lease(key, position, until, earlier_failures, webhook)
+    failing_since = leased.failing_since if leased.failures else None
+    return Lease(key, position, until, leased.failures, failing_since, leased.attempts, webhook)
 
 
 def record_and_release(database: Database, lease: Lease, columns: Mapping[str, Any]) -> bool:

@@ -1,4 +1,4 @@
-"""Decides who may create or change a webhook, and whether a change sends more events.
+"""Decides who may read, create or change a webhook, and whether a change sends more events.
 
 The caller is a party chair or the operator. A webhook's owner is the chair who last saw its secret,
 and the webhook is suspended when that chair loses the role. The "operator events" reveal why a
@@ -7,17 +7,29 @@ member left the party, so only the operator may send them to a webhook.
 
 from collections.abc import Iterable
 
+from sqlalchemy.orm import Session
+
 from infra.core.errors import Conflict, Forbidden
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
+from infra.security.scopes import STABLE_ONLY
 from infra.validation.schema import UNSET
 from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
+    check_manager,
     has_operator_rights,
     member_id_of,
 )
 from services.access.webhooks import schemas
 from services.access.webhooks.models import OPERATOR_EVENTS, Webhook
+
+
+def check_may_read(session: Session, caller: Caller, name: str) -> None:
+    """Raise Forbidden unless the caller is the connection `name`, a party chair or the operator."""
+    if STABLE_ONLY not in caller.scopes:
+        check_manager(session, caller)
+    elif caller.subject != name:
+        raise Forbidden("A connection can only read its own webhook. Put its client id in the URL.")
 
 
 def check_may_follow(caller: Caller, events: Iterable[str]) -> None:

@@ -11,15 +11,18 @@ from marshmallow.validate import Length, OneOf, Regexp
 from infra.config import SERVICES
 from infra.contracts.public_events import PUBLIC_EVENTS
 from infra.events.feed import END_OF_FEED
+from infra.localisation.time_fields import DayOrInstant
 from infra.validation.fields import ChoiceField, StrictInt, Text
 from infra.validation.schema import UNSET
 from services.access.connections.schemas import NewSecretRequest
+from services.access.webhooks.models import CONTENT_TYPES
 
 EVENT = OneOf(
     sorted({*PUBLIC_EVENTS, *(event_type.partition(".")[0] for event_type in PUBLIC_EVENTS)}),
     error="Name a public event type, such as campaign.conversation_logged.v1, or its service.",
 )
 Source = Annotated[str, ChoiceField(*SERVICES)]
+ContentType = Annotated[str, ChoiceField(*CONTENT_TYPES)]
 HEADER_NAME = Regexp(r"[A-Za-z0-9_-]+\Z", error="Use only letters, digits, - and _.")
 HEADER_VALUE = Regexp(r"[!-~](?:[ -~]*[!-~])?\Z", error="Use one line of ASCII, without padding.")
 RESERVED_HEADER = re.compile(
@@ -52,6 +55,8 @@ class WebhookChange:
     events: Annotated[list[Annotated[str, Text(), EVENT]], Length(1, 200)]
     header: SecretHeader | None = UNSET
     """A key that the receiver requires. Leave it out to keep it, or send null to remove it."""
+    content_type: ContentType = UNSET
+    """Leave it out to keep it. A new webhook then gets `application/json`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,10 +87,33 @@ class RotationRequest(NewSecretRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ReplayRequest:
-    """A request to resume a webhook's deliveries, optionally from the feed position `after`."""
+    """A request to resume a webhook's deliveries, optionally from a feed position or a time."""
 
     source: Annotated[str | None, ChoiceField(*SERVICES)] = None
     after: Annotated[int | None, StrictInt(0, END_OF_FEED)] = None
+    since: Annotated[datetime | None, DayOrInstant()] = None
+
+    @property
+    def moves_webhook(self) -> bool:
+        return self.after is not None or self.since is not None
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeedReplay:
+    """How a replay has moved a webhook in one feed."""
+
+    source: Source
+    from_position: int
+    to_position: int
+    count: int
+    """How many events are sent again, or skipped if the webhook has moved forward."""
+    is_count_exact: bool
+    """If false, there were too many events to read, and `count` is an upper limit."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReplayResponse:
+    moves: list[FeedReplay]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,16 +124,59 @@ class WebhookSecret:
 
 
 @dataclass(frozen=True, kw_only=True)
+class DeliveryAttempt:
+    """An attempt to send an event to a webhook."""
+
+    at: datetime
+    """When the attempt ended."""
+    position: int
+    """The event's position in its feed."""
+    event_id: UUID
+    """The event's `id`, which is also the header `webhook-id`."""
+    type: str
+    """The event's type."""
+    request_id: str
+    """The id of the request that led to the event, by which the operator can search the log."""
+    http_status: int | None
+    """The receiver's HTTP status, or null if it did not answer."""
+    error: str | None
+    """Why the attempt failed, or null if the receiver accepted the event."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class FeedDelivery:
-    """The status of sending one service's events to a webhook. A success resets `failures`."""
+    """The status of sending one service's events to a webhook."""
 
     source: Source
+    """The service that publishes the events."""
     position: int
+    """The feed position up to which the webhook has got its events."""
     delivered_at: datetime | None
+    """When the receiver last accepted an event."""
     failures: int
+    """How many attempts in a row have failed. A success or a replay resets it."""
+    failing_since: datetime | None
+    """When the first of those attempts failed."""
     error: str | None
+    """Why the last of those attempts failed."""
     retry_at: datetime | None
+    """When the failed event is sent again."""
     is_stopped: bool
+    """Whether Samtal has given up, until the party's chair or the operator resumes the webhook."""
+    attempts: list[DeliveryAttempt]
+    """The latest 20 attempts, newest first."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookState:
+    """How a connection's webhook is doing."""
+
+    events: Sequence[str]
+    """The event types that it gets. A service's name stands for that service's events."""
+    suspended_at: datetime | None
+    """When it was suspended. Its events then wait until it has a new secret."""
+    feeds: list[FeedDelivery]
+    """The deliveries from each service."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -113,6 +184,7 @@ class WebhookResponse:
     name: str
     url: str
     events: Sequence[str]
+    content_type: ContentType
     header_name: str | None
     has_operator_events: bool
     """Whether the webhook gets sensitive events. If so, only the operator can change it."""

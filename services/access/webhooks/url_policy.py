@@ -4,6 +4,7 @@ import socket
 from collections.abc import Collection
 from contextlib import suppress
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address
+from itertools import zip_longest
 from urllib.parse import SplitResult, urlsplit
 
 from infra.core.concurrency import Timeout, time_limit
@@ -41,13 +42,13 @@ def parse(url: str, allowed: Collection[Network]) -> SplitResult:
     return parts
 
 
-def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
-    """Resolve the URL's host and return the IP address to connect to.
+def resolve(parts: SplitResult, allowed: Collection[Network]) -> list[str]:
+    """Resolve the URL's host and return its IP addresses, in the order in which to try them.
 
     Raises UrlRefused for private addresses and for plain HTTP. Addresses in the allowed networks
     are exempt from both rules.
 
-    The caller must connect to the returned address, not the host name. This prevents DNS rebinding.
+    The caller must connect to these addresses, not the host name. This prevents DNS rebinding.
     """
     host = str(parts.hostname)
     addresses: list[str] = []
@@ -68,7 +69,17 @@ def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
                 f"{host} is a public host: its URL must begin with https://, unless {SETTING} "
                 f"has {address}"
             )
-    return addresses[0]
+    return _alternate_families(list(dict.fromkeys(addresses)))
+
+
+def _alternate_families(addresses: list[str]) -> list[str]:
+    """Let IPv4 and IPv6 take turns, so that a family without a route cannot use up all the time.
+
+    IPv4 comes first, because the containers' network normally has no IPv6.
+    """
+    ipv4 = [address for address in addresses if ":" not in address]
+    ipv6 = [address for address in addresses if ":" in address]
+    return [address for pair in zip_longest(ipv4, ipv6) for address in pair if address]
 
 
 def _is_public(address: IPv4Address | IPv6Address) -> bool:

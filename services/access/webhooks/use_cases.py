@@ -7,7 +7,9 @@ the signing secrets, and optionally a secret header, such as an API key that the
 
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
+from datetime import datetime
 from typing import NamedTuple
+from uuid import UUID
 
 from cryptography.fernet import InvalidToken
 from sqlalchemy import select, update
@@ -25,7 +27,7 @@ from services.access.connections.use_cases import (
     take_over,
 )
 from services.access.webhooks import schemas, signing_secrets
-from services.access.webhooks.models import NO_FAILURE, FeedPosition, Webhook
+from services.access.webhooks.models import NO_FAILURE, FeedPosition, StoredAttempt, Webhook
 from services.access.webhooks.permissions import (
     check_may_follow,
     check_party_wide,
@@ -65,7 +67,7 @@ def create(
     webhook = Webhook(name=name, secret=cipher.encrypt(stored))
     take_over(session, caller, webhook, name, "changed")
     _set_header(cipher, webhook, request)
-    _save_url_and_events(session, webhook, request)
+    _save_choices(session, webhook, request)
     _follow_feeds(session, webhook, starts)
 
 
@@ -100,12 +102,13 @@ def change(
     request: schemas.WebhookChange,
     starts: Mapping[str, FeedStart],
 ) -> None:
-    """Set a webhook's URL, event types and header, and retry its failed deliveries now."""
+    """Set a webhook's URL, events, header and content type, and retry failed deliveries now."""
     has_new_header = _set_header(cipher, webhook, request)
     has_new_events = webhook.events != sorted(set(request.events))
-    if has_new_header or has_new_events or webhook.url != request.url:
+    has_new_type = request.content_type not in (UNSET, webhook.content_type)
+    if has_new_header or has_new_events or has_new_type or webhook.url != request.url:
         record_change(session, caller, webhook.name, "changed")
-        _save_url_and_events(session, webhook, request)
+        _save_choices(session, webhook, request)
     _follow_feeds(session, webhook, starts)
 
 
@@ -114,11 +117,11 @@ def sources_of(events: Iterable[str]) -> set[str]:
     return {event.partition(".")[0] for event in events}
 
 
-def _save_url_and_events(
-    session: Session, webhook: Webhook, request: schemas.WebhookChange
-) -> None:
+def _save_choices(session: Session, webhook: Webhook, request: schemas.WebhookChange) -> None:
     webhook.url = request.url
     webhook.events = sorted(set(request.events))
+    if request.content_type is not UNSET:
+        webhook.content_type = request.content_type
     session.add(webhook)
     session.flush()
 
@@ -128,7 +131,7 @@ def _follow_feeds(session: Session, webhook: Webhook, starts: Mapping[str, FeedS
 
     A new feed begins at its place in `starts`. A feed that is followed already keeps its position.
     """
-    followed = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
+    followed = {feed.source: feed for feed in feeds_of(session, webhook.name)}
     for source in followed.keys() - sources_of(webhook.events):
         session.delete(followed[source])
     for source in starts.keys() - followed.keys():
@@ -136,8 +139,7 @@ def _follow_feeds(session: Session, webhook: Webhook, starts: Mapping[str, FeedS
         place = {"epoch": epoch, "position": position, "start_position": position}
         session.add(FeedPosition(webhook=webhook.name, source=source, **place))
     session.flush()
-    resume_all_feeds = schemas.ReplayRequest(source=None, after=None)
-    replay(session, webhook, resume_all_feeds)
+    resume(session, webhook.name)
 
 
 def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange) -> bool:
@@ -203,22 +205,13 @@ def rotate_secret(
     take_over(session, caller, webhook, name, "secret_replaced")
 
 
-def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -> None:
-    """Clear the webhook's failures so that delivery resumes, from `request.after` if it is set."""
-    feeds = _feeds_of(session, webhook.name)
-    sources = [feed.source for feed in feeds if request.source in (None, feed.source)]
-    if not sources:
-        raise invalid("source", "The webhook gets no events from this service. Name another.")
-    # Each feed numbers its own events. Moving all feeds to training's position 500 could skip
-    # membership's events, such as an erasure. Only 0, the beginning, means the same in all feeds.
-    if len(sources) > 1 and request.after not in (None, 0):
-        raise invalid("source", "The webhook gets events from several services. Name one of them.")
-    statement = update(FeedPosition).filter_by(webhook=webhook.name).values(NO_FAILURE)
-    if request.after is None:
-        statement = statement.where(FeedPosition.failures > 0)  # So a repetition is not logged.
-    else:
-        statement = statement.values(position=request.after, start_position=request.after)
-    session.execute(statement.where(FeedPosition.source.in_(sources)))
+def resume(session: Session, name: str, source: str | None = None) -> None:
+    """Clear a webhook's failures, so that it is retried now. `source` limits that to one feed."""
+    # Only failing feeds are written, so that a repetition changes nothing.
+    statement = update(FeedPosition).filter_by(webhook=name).where(FeedPosition.failures > 0)
+    if source is not None:
+        statement = statement.filter_by(source=source)
+    session.execute(statement.values(NO_FAILURE))
 
 
 def remove(session: Session, caller: Caller, name: str) -> None:
@@ -227,20 +220,40 @@ def remove(session: Session, caller: Caller, name: str) -> None:
 
 
 def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.WebhookResponse:
-    feeds = [
-        from_attributes(schemas.FeedDelivery, feed) for feed in _feeds_of(session, webhook.name)
-    ]
-    events = _public_events(webhook)
+    state = describe_state(session, webhook)
     return from_attributes(
         schemas.WebhookResponse,
         webhook,
-        events=events,
-        feeds=feeds,
+        events=state.events,
+        feeds=state.feeds,
         header_name=_header_name(cipher, webhook),
-        has_operator_events=includes_operator_events(events),
+        has_operator_events=includes_operator_events(state.events),
     )
 
 
-def _feeds_of(session: Session, name: str) -> Collection[FeedPosition]:
+def describe_state(session: Session, webhook: Webhook) -> schemas.WebhookState:
+    """Return what the connected system may know. The URL can hold a secret, so it is left out."""
+    feeds = [
+        from_attributes(schemas.FeedDelivery, feed, attempts=[*map(_load_attempt, feed.attempts)])
+        for feed in feeds_of(session, webhook.name)
+    ]
+    return schemas.WebhookState(
+        events=_public_events(webhook), suspended_at=webhook.suspended_at, feeds=feeds
+    )
+
+
+def _load_attempt(stored: StoredAttempt) -> schemas.DeliveryAttempt:
+    return schemas.DeliveryAttempt(
+        at=datetime.fromisoformat(stored["at"]),
+        position=stored["position"],
+        event_id=UUID(stored["event_id"]),
+        type=stored["type"],
+        request_id=stored["request_id"],
+        http_status=stored["http_status"],
+        error=stored["error"],
+    )
+
+
+def feeds_of(session: Session, name: str) -> Collection[FeedPosition]:
     query = select(FeedPosition).filter_by(webhook=name).order_by(FeedPosition.source)
     return session.scalars(query).all()

@@ -7,7 +7,7 @@ import pytest
 from authlib.integrations.requests_client import OAuth2Session, OAuthError
 
 from infra.config import SERVICES
-from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
+from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES, STABLE_ONLY
 from infra.transport.http.openapi import list_routes
 from samtal.installation.run import service_class
 from tests.access.client import ok, signed_in
@@ -70,7 +70,7 @@ def test_connection_scopes_open_every_stable_operation() -> None:
     routes = [route for name in SERVICES for _, route in list_routes(service_class(name))]
     included = {
         included_scope
-        for scope in CONNECTION_SCOPES
+        for scope in (*CONNECTION_SCOPES, STABLE_ONLY)
         for included_scope in INCLUDED_SCOPES.get(scope, ())
     }
     assert {route.scope for route in routes if route.in_stable_api} <= {

@@ -11,10 +11,10 @@ from infra.database import Database
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
 from infra.security.encryption import Cipher
-from services.access.webhooks import use_cases
+from services.access.webhooks import replays
 from services.access.webhooks.deliverer import Deliverer
 from services.access.webhooks.leases import Key
-from services.access.webhooks.models import Webhook
+from services.access.webhooks.replays import Move
 from services.access.webhooks.schemas import ReplayRequest
 from tests.access.webhooks.sample_site import LOGGED
 
@@ -47,5 +47,6 @@ def deliverer_of(database: Database, *events: Entry, cipher: Cipher = CIPHER) ->
 
 
 def replay(database: Database, after: int | None = None) -> None:
+    moves = [] if after is None else [Move("campaign", after, Page([], after, after, "one", 0))]
     with database.transaction() as session:
-        use_cases.replay(session, session.get_one(Webhook, "atlas"), ReplayRequest(after=after))
+        replays.apply(session, "atlas", ReplayRequest(after=after), moves)

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 from typing import Any
@@ -45,16 +46,36 @@ class Site(ThreadingHTTPServer):
         self.secret = SECRET
         self.key: str | None = None
         self.retry_after = "0"
+        self.body = b""
+        self.content_type = ""
+        self.connections = 0
+        self.requests_per_connection = 1000
+        """How many requests it answers on a connection. It drops the next one without a word."""
         self.on_request: Callable[[], object] = lambda: None
         self.url = f"http://127.0.0.1:{self.server_port}/hooks?from=samtal"
 
 
 class Handler(BaseHTTPRequestHandler):
     server: Site
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
+    def setup(self) -> None:
+        super().setup()
+        self.server.connections += 1
+        self.requests = 0
+
+    def handle(self) -> None:
+        with suppress(ConnectionError):  # The sender hangs up on a long response.
+            super().handle()
 
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        assert self.headers["Content-Type"] == "application/json"
+        self.requests += 1
+        if self.requests > self.server.requests_per_connection:
+            self.close_connection = True
+            return
+        self.server.content_type = self.headers["Content-Type"]
         event = json.loads(body)
         assert self.headers["webhook-id"] == event["id"]
         try:
@@ -69,9 +90,10 @@ class Handler(BaseHTTPRequestHandler):
             self.server.events.append(event)
         self.send_response(self.server.status)
         self.send_header("Location", "http://127.0.0.1:1/")
-        self.send_header("Content-Length", "0")
+        self.send_header("Content-Length", str(len(self.server.body)))
         self.send_header("Retry-After", self.server.retry_after)
         self.end_headers()
+        self.wfile.write(self.server.body)
 
     def log_message(self, *_: object) -> None:
         """Suppress request logging."""

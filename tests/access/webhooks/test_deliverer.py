@@ -3,8 +3,8 @@
 import json
 import socket
 import ssl
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Collection, Iterator
+from contextlib import closing, contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_network
 from pathlib import Path
@@ -12,7 +12,6 @@ from threading import Barrier, Event, Thread, get_ident
 from typing import Any
 from unittest.mock import Mock, patch
 from urllib.parse import urlsplit
-from uuid import UUID
 
 import eventlet
 import pytest
@@ -23,7 +22,6 @@ from eventlet.green import socket as green_socket
 from structlog.testing import capture_logs
 
 from infra.database import Database
-from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
 from infra.localisation import clock
 from infra.security.encryption import Cipher
@@ -32,18 +30,18 @@ from services.access.webhooks import deliverer as module
 from services.access.webhooks import sender, url_policy, use_cases
 from services.access.webhooks.deliverer import RETRY_DELAYS_SECONDS, Deliverer
 from services.access.webhooks.leases import LEASE, Key
-from services.access.webhooks.models import FeedPosition, Webhook
-from services.access.webhooks.schemas import ReplayRequest
-from services.access.webhooks.sender import SendFailed, send, sign
-from services.access.webhooks.url_policy import UrlRefused, parse, resolve
+from services.access.webhooks.models import KEPT_ATTEMPTS, PLAIN_JSON, FeedPosition, Webhook
+from services.access.webhooks.sender import Sender, SendFailed, sign
+from services.access.webhooks.url_policy import Network, UrlRefused, parse, resolve
 from tests.access.webhooks.deliverers import CIPHER, FEED, HERE, Feed, deliverer_of, event, replay
-from tests.access.webhooks.sample_site import LOGGED, SECRET, Site, site, with_atlas
+from tests.access.webhooks.sample_site import SECRET, Site, site, with_atlas
 from tests.support.certificates import certificate
 from tests.support.process import eventually
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""
 
+REQUEST_ID = "0af7651916cd4711"
 HOST = "127.0.0.1"
 HOOKS = urlsplit("https://hooks.example/")
 
@@ -55,11 +53,21 @@ def database(tmp_path: Path, site: Site) -> Iterator[Database]:
     opened.close()
 
 
+def traced_event(position: int) -> Entry:
+    body = json.loads(event(position).body) | {"correlationid": REQUEST_ID}
+    return event(position)._replace(body=json.dumps(body).encode())
+
+
 def test_signature_matches_standard_webhooks_example() -> None:
     body = b'{"event_type":"ping","data":{"success":true}}'
     instant = datetime.fromtimestamp(1731705121, UTC)
     headers = sign(["whsec_plJ3nmyCDGBKInavdOK15jsl"], "msg_loFOjxBNrRLzqYUf", instant, body)
     assert headers["webhook-signature"] == "v1,rAvfW3dJ/X/qxhsaXPOyyCGmRKsaKWcsNccKXlIktD0="
+
+
+def send(url: str, allowed: Collection[Network] = HERE) -> None:
+    with closing(Sender(allowed)) as new_sender:
+        new_sender.send(url, PLAIN_JSON, {"secret": SECRET}, event(1))
 
 
 def place(database: Database) -> FeedPosition:
@@ -83,9 +91,7 @@ def test_restored_feed_sends_nothing_from_before_the_webhook_unless_replayed(
     while deliverer.deliver(FEED):
         pass
     assert [delivery["position"] for delivery in site.events] == [2, 3]
-    with database.transaction() as session:
-        request = ReplayRequest(source="campaign", after=0)
-        use_cases.replay(session, session.get_one(Webhook, "atlas"), request)
+    replay(database, after=0)
     assert deliverer.deliver(FEED)
     assert site.events[2]["position"] == 1
 
@@ -99,6 +105,59 @@ def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Dat
     assert site.events[0] == json.loads(feed[0].body)
     assert site.host == f"127.0.0.1:{site.server_port}"
     assert place(database).position == 5
+
+
+def test_page_of_events_shares_a_connection(site: Site, database: Database) -> None:
+    assert deliverer_of(database, event(1), event(2), event(3)).deliver(FEED)
+    assert site.connections == 1
+
+
+def test_content_type_is_plain_json_unless_another_is_chosen(
+    site: Site, database: Database
+) -> None:
+    deliverer_of(database, event(1)).deliver(FEED)
+    assert site.content_type == "application/json"
+    with database.transaction() as session:
+        session.get_one(Webhook, "atlas").content_type = "application/cloudevents+json"
+    deliverer_of(database, event(1), event(2)).deliver(FEED)
+    assert site.content_type == "application/cloudevents+json"
+
+
+def test_failing_is_counted_from_the_first_failure_until_a_success(
+    site: Site, database: Database
+) -> None:
+    deliverer = deliverer_of(database, event(1))
+    site.status = 500
+    start = clock.now()
+    with time_machine.travel(start, tick=False) as traveller:
+        deliverer.deliver(FEED)
+        traveller.shift(RETRY_DELAYS_SECONDS[0])
+        # A chair who presses "Retry" during an attempt must not make the failures go unnoticed.
+        site.on_request = lambda: replay(database)
+        deliverer.deliver(FEED)
+        assert place(database).failing_since == start
+        site.status = 204
+        traveller.shift(RETRY_DELAYS_SECONDS[1])
+        deliverer.deliver(FEED)
+    assert place(database).failing_since is None
+
+
+def test_only_the_latest_attempts_are_kept(site: Site, database: Database) -> None:
+    entries = [traced_event(position) for position in range(1, KEPT_ATTEMPTS + 3)]
+    deliverer = deliverer_of(database, *entries[:-1])
+    while deliverer.deliver(FEED):
+        pass
+    site.status = 500
+    site.body = b"Anna Andersson is unknown"
+    deliverer_of(database, *entries).deliver(FEED)
+    with database.read_only() as session:
+        state = use_cases.describe_state(session, session.get_one(Webhook, "atlas"))
+    attempts = state.feeds[0].attempts
+    assert [attempt.position for attempt in attempts] == [*range(KEPT_ATTEMPTS + 2, 2, -1)]
+    assert attempts[0].error == "answered 500"
+    assert attempts[0].request_id == REQUEST_ID
+    assert attempts[1].http_status == 204
+    assert "Anna" not in str(place(database).attempts)
 
 
 def test_suspended_webhook_gets_nothing_and_loses_nothing(site: Site, database: Database) -> None:
@@ -210,7 +269,7 @@ def test_replica_with_stale_page_sends_nothing(site: Site, database: Database) -
 
 def test_lease_of_dead_replica_expires(site: Site, database: Database) -> None:
     deliverer = deliverer_of(database, event(1))
-    with patch.object(module, "send", side_effect=SystemExit), pytest.raises(SystemExit):
+    with patch.object(Sender, "send", side_effect=SystemExit), pytest.raises(SystemExit):
         deliverer.deliver(FEED)
     assert not deliverer.deliver(FEED)
     with time_machine.travel(clock.now() + LEASE):
@@ -259,7 +318,7 @@ def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -
         thread = Thread(target=drip, args=(listener,), daemon=True)
         thread.start()
         with pytest.raises(SendFailed, match="Timeout"):
-            send(f"http://{HOST}:{listener.getsockname()[1]}/", {"secret": SECRET}, event(1), HERE)
+            send(f"http://{HOST}:{listener.getsockname()[1]}/")
         is_over.set()
 
 
@@ -353,7 +412,7 @@ def test_delivering_to_removed_webhook_returns_false(database: Database) -> None
 def test_redirect_is_not_followed(site: Site) -> None:
     site.status = 307
     with pytest.raises(SendFailed, match="answered 307"):
-        send(site.url, {"secret": SECRET}, event(1), HERE)
+        send(site.url)
 
 
 @pytest.mark.parametrize(
@@ -404,10 +463,10 @@ def test_plain_http_is_refused_outside_allowed_networks(
     answers = [(2, 1, 6, "", ("93.184.215.14", 80))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answers)
     with pytest.raises(
-        SendFailed, match="must begin with https://, unless SAMTAL_WEBHOOK_NETWORKS"
+        UrlRefused, match=r"public host: .* https://, unless SAMTAL_WEBHOOK_NETWORKS"
     ):
-        send("http://hooks.example/", {"secret": SECRET}, event(1), HERE)
-    assert resolve(HOOKS, HERE) == "93.184.215.14"
+        resolve(urlsplit("http://hooks.example/"), HERE)
+    assert resolve(HOOKS, HERE) == ["93.184.215.14"]
 
 
 @pytest.mark.parametrize("host", ["2130706433", "0x7f000001", "127.1", "localhost"])
@@ -434,7 +493,7 @@ def test_dns_rebinding_cannot_redirect_delivery(
 
     monkeypatch.setattr(socket, "getaddrinfo", rebinding)
     url = site.url.replace("127.0.0.1", "hooks.example")
-    send(url, {"secret": SECRET}, event(1), [ip_network("127.0.0.1/32")])
+    send(url, [ip_network("127.0.0.1/32")])
     assert lookups == ["hooks.example", "127.0.0.1"]
     assert site.host == f"hooks.example:{site.server_port}"
 
@@ -453,10 +512,10 @@ def test_certificate_is_verified_against_host_name(
     monkeypatch.setattr(socket, "getaddrinfo", lambda _, *more, **named: find(HOST, *more, **named))
     url = f"https://hooks.example:{site.server_port}/"
     if accepted:
-        send(url, {"secret": SECRET}, event(1), HERE)
+        send(url)
     else:
         with pytest.raises(SendFailed, match="SSLError"):
-            send(url, {"secret": SECRET}, event(1), HERE)
+            send(url)
     assert len(site.events) == accepted
 
 
@@ -487,11 +546,8 @@ def test_nothing_is_sent_while_webhook_is_being_removed(site: Site, database: Da
 def test_each_attempt_is_traced_unless_the_event_is_anonymous(
     site: Site, database: Database
 ) -> None:
-    request_id = "0af7651916cd4711"
-    body = json.dumps(json.loads(event(1).body) | {"correlationid": request_id}).encode()
-    traced = Entry(1, UUID(int=1), routing_key(LOGGED), body, "one")
     with capture_logs() as lines:
-        for entry in (traced, event(2)):
+        for entry in (traced_event(1), event(2)):
             for status in (500, 204):
                 site.status = status
                 deliverer_of(database, entry).deliver(FEED)
@@ -499,8 +555,9 @@ def test_each_attempt_is_traced_unless_the_event_is_anonymous(
                     session.get_one(FeedPosition, FEED).retry_at = clock.now()
     fields = ("event", "status", "correlation_ids", "position")
     assert [[line.get(name) for name in fields] for line in lines] == [
-        ["webhook_failed", 500, [request_id], 1],
-        ["webhook_delivered", 204, [request_id], 1],
+        ["webhook_failed", 500, [REQUEST_ID], 1],
+        ["webhook_delivered", 204, [REQUEST_ID], 1],
         ["webhook_failed", 500, None, None],
     ]
     assert len(site.events) == 2
+    assert [attempt["position"] for attempt in place(database).attempts] == [1, 1]

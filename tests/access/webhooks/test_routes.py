@@ -99,6 +99,8 @@ def test_chair_cannot_change_take_over_or_rewind_a_webhook_with_operator_events(
     assert takeover.status_code == 403
     rewind = chair.call("POST", "access", f"{operator_path}/replay", {"after": 0})
     assert rewind.status_code == 403
+    by_time = chair.call("POST", "access", f"{operator_path}/replay", {"since": "2026-05-01"})
+    assert by_time.status_code == 403
 
 
 def test_chair_can_resume_and_remove_a_webhook_with_operator_events(
@@ -141,9 +143,10 @@ def test_position_needs_a_source_if_the_webhook_follows_several(
     ok(embedded.call("POST", "access", path, {**HOOK, "events": ["membership", "training"]}))
     refusal = embedded.call("POST", "access", f"{path}/replay", {"after": 900_000})
     assert refusal.status_code == 422
-    body = {"after": 900_000, "source": "training"}
-    feeds = ok(embedded.call("POST", "access", f"{path}/replay", body))["feeds"]
-    assert [feed["source"] for feed in feeds if feed["position"] == 900_000] == ["training"]
+    assert list(refusal.json()["errors"]) == ["source"]
+    body = {"after": 1, "source": "membership"}
+    moves = ok(embedded.call("POST", "access", f"{path}/replay", body))["moves"]
+    assert {move["source"]: move["to_position"] for move in moves} == {"membership": 1}
     ok(embedded.call("POST", "access", f"{path}/replay", {"after": 0}))
 
 

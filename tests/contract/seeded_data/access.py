@@ -197,6 +197,7 @@ EXAMPLES = {
         path={"name": lambda seeded: seeded.access.party_connection()},
         replay="harmless",
     ),
+    "access GET /webhooks/{connection}": Example(path={"connection": _WEBHOOK["name"]}),
     "access PUT /connections/{name}/webhook": Example(
         _webhook,
         path=_WEBHOOK,

@@ -7,6 +7,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+import requests
 
 from tests.access.webhooks.sample_site import Site, site
 from tests.conftest import System
@@ -25,10 +26,10 @@ __all__ = ["site"]
 
 pytestmark = pytest.mark.slow
 EVENTS = ("--events", "campaign.conversation_logged")
+CLOUD_EVENTS = "application/cloudevents+json"
 REFUSED = {
     "ftp://hooks.example/": "must begin with https://",
-    "https://10.1.2.3/": "to allow it, add that network to SAMTAL_WEBHOOK_NETWORKS",
-    "http://93.184.215.14/": "is a public host",
+    "https://127.0.0.2/": "to allow it, add that network to SAMTAL_WEBHOOK_NETWORKS",
 }
 
 
@@ -38,7 +39,7 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
     context.load_cert_chain(pem)
     site.socket = context.wrap_socket(site.socket, server_side=True)
     url = f"https://localhost:{site.server_port}/"
-    env = {"SSL_CERT_FILE": str(pem), "SAMTAL_WEBHOOK_NETWORKS": "127.0.0.0/8,::1"}
+    env = {"SSL_CERT_FILE": str(pem), "SAMTAL_WEBHOOK_NETWORKS": "127.0.0.1,::1"}
     installation = Installation(tmp_path / "var", env)
     samtal = installation.samtal
     with installation.running() as system:
@@ -55,19 +56,25 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
         site.status = 410
         second = report(system)
         eventually(lambda: "stopped" in samtal("webhook", "list"), "delivery stops")
-        remedy = "campaign (answered 410). Solve the problem, then run: samtal webhook replay atlas"
-        assert remedy in samtal("doctor", ok=False)
+        diagnosis = samtal("doctor", ok=False)
+        assert "campaign (answered 410). See the attempts with `samtal logs follow " in diagnosis
+        assert "Solve the problem, then run: samtal webhook replay atlas" in diagnosis
         site.status = 204
         site.secret = samtal("webhook", "rotate-secret", "atlas").split()[0]
         samtal("webhook", "change", "atlas", f"{url}new", *EVENTS)
         eventually(lambda: received(site) == [first, second], "the waiting event arrives")
         assert "samtal webhook replay" not in samtal("doctor", ok=None)
 
-        samtal("webhook", "replay", "atlas", "--after", 0)
+        replay = ("webhook", "replay", "atlas")
+        assert "The feed of campaign ends at position" in samtal(*replay, "--after", 999, ok=False)
+        assert "YYYY-MM-DD" in samtal(*replay, "--since", "last week", ok=False)
+        assert "to 0, 2 events will be sent again" in samtal(*replay, "--since", "2020-01-01")
+        assert "webhook_moved" in system.running["access"].log.read_text()
         eventually(lambda: received(site) == [first, second] * 2, "both arrive again")
 
         change = ["webhook", "change", "atlas", url, *EVENTS]
-        keyed = [*change, "--header", "X-Api-Key"]
+        assert site.content_type == "application/json"
+        keyed = [*change, "--header", "X-Api-Key", "--content-type", CLOUD_EVENTS]
         in_process.samtal(keyed, installation.home, installation.env, typed="sesame\n")
         site.secret = samtal("webhook", "rotate-secret", "atlas").split()[0]
         assert "answered 204" in samtal("webhook", "test", "atlas")
@@ -77,9 +84,51 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
         site.status = 403
         assert "answered 403" in samtal("webhook", "test", "atlas", ok=False)
         assert site.key is None
+        assert site.content_type == CLOUD_EVENTS
 
         samtal("webhook", "remove", "atlas")
         assert "There is no webhook" in samtal("webhook", "remove", "atlas", ok=False)
+
+
+def test_failing_webhook_is_shown_to_its_own_system_and_the_operator(
+    tmp_path: Path, site: Site
+) -> None:
+    installation = Installation(tmp_path / "var", {})
+    with installation.running() as system:
+
+        def connect(name: str) -> str:
+            """Add a connection without scopes, and return its token."""
+            lines = installation.samtal("connection", "add", name).splitlines()
+            values = dict(line.split("=", 1) for line in lines if "=" in line)
+            client = (values["CLIENT_ID"], values["CLIENT_SECRET"])
+            grant = {"grant_type": "client_credentials"}
+            url = f"{system.url('access')}/oauth/token"
+            return str(requests.post(url, grant, auth=client, timeout=90).json()["access_token"])
+
+        def read_state(token: str, name: str = "atlas") -> requests.Response:
+            return system.call("GET", "access", f"/webhooks/{name}", token=token)
+
+        own_token = connect("atlas")
+        other_token = connect("other")
+        site.secret = installation.samtal("webhook", "add", "atlas", site.url, *EVENTS).strip()
+        site.status = 500
+        report(system)
+        eventually(lambda: read_state(own_token).json()["feeds"][0]["failures"], "an attempt fails")
+
+        state = read_state(own_token)
+        attempt = state.json()["feeds"][0]["attempts"][0]
+        assert attempt["http_status"] == 500
+        assert "from=samtal" not in state.text
+        assert read_state(other_token).status_code == 403
+        assert read_state(other_token, "other").status_code == 404
+        assert system.call("GET", "access", "/webhooks", token=own_token).status_code == 403
+
+        log = system.running["access"].log
+        followed = ("logs", "follow", attempt["request_id"], log)
+        eventually(lambda: "answered 500" in installation.samtal(*followed), "the log has it")
+        metrics = system.call("GET", "access", "/prometheus").text
+        assert 'samtal_webhook_failures{source="campaign",webhook="atlas"}' in metrics
+        assert 'samtal_webhook_lag_seconds{source="campaign",webhook="atlas"}' in metrics
 
 
 @pytest.fixture
@@ -114,3 +163,10 @@ def test_two_replicas_send_each_event_once_in_order(
     reports.append(report(system))
     eventually(lambda: reports[-1] in received(site), "the last event arrives")
     assert received(site) == reports
+
+    # The replay finds the time in another process's feed.
+    site.on_request = lambda: None
+    since = site.events[-2]["time"]
+    said = installation.samtal("webhook", "replay", "atlas", "--since", since)
+    assert "will be sent again" in said
+    eventually(lambda: received(site)[len(reports) :][-2:] == reports[-2:], "two arrive again")

@@ -33,7 +33,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         page.goto("/settings?tab=connections")
         click(page, "Skicka händelser till systemet (webhook): atlas")
         dialog = page.get_by_role("dialog").last
-        dialog.get_by_label("Skickas till").fill("https://10.1.2.3/")
+        dialog.get_by_label("Skickas till").fill("https://[::1]/")
         dialog.get_by_label("Samtal, möten och kampanjer").check()
         click(dialog, "Spara")
         expect(dialog).to_contain_text("måste driften tillåta först")
@@ -61,6 +61,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
 
         click(card, "Ändra webhook: atlas")
         dialog.get_by_label("Utbildning").check()
+        dialog.get_by_label("Systemet kräver CloudEvents").check()
         click(dialog, "Spara")
         expect(card).to_contain_text("Senast levererat")
         expect(card).to_contain_text("Inget har skickats än.")
@@ -68,6 +69,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         click(card, "Skicka testhändelse: atlas")
         expect(dialog).to_contain_text("svarade med status 204")
         assert site.key == "sesame"
+        assert site.content_type == "application/cloudevents+json"
         check_accessibility(page)
         page.keyboard.press("Escape")
         click(card, "Ta bort webhook: atlas")

@@ -16,7 +16,7 @@ export const limits = {
   PartStatus: {"problems": {"maxItems": 10}},
   PasskeySignInRequest: {"credential": {"maxLength": 30000}},
   PersonTokenRequest: {"unit": {"maxLength": 64}},
-  ReplayRequest: {"after": {"min": 0, "max": 9007199254740991}},
+  ReplayRequest: {"after": {"min": 0, "max": 9007199254740991}, "since": {"maxLength": 35}},
   RotationRequest: {"overlap_seconds": {"min": 0, "max": 31622400}},
   SecretHeader: {"name": {"maxLength": 200}, "value": {"maxLength": 4000}},
   SelectionRequest: {"ids": {"maxItems": 1000}, "type": {"maxLength": 120}},

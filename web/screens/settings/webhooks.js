@@ -28,6 +28,7 @@ import { t } from "./texts/index.js";
 const SOURCES = ["membership", "campaign", "training", "metrics"];
 /** For how long the old secret is still used beside a new one. */
 const OVERLAP_SECONDS = 7 * 86400;
+const CLOUD_EVENTS = "application/cloudevents+json";
 
 /**
  * Returns what the webhook gets from a source: `["membership"]` for all of its events, or single types such as
@@ -67,6 +68,11 @@ function headerChange(values) {
   return { header: isRemoved ? null : { name: headerName, value } };
 }
 
+/** @type {(values: Values) => Pick<Access["WebhookEdit"], "content_type">} */
+const contentTypeOf = (values) => ({
+  content_type: values.isChecked("is_cloud_events") ? CLOUD_EVENTS : "application/json",
+});
+
 /** @type {(fields: Fields, webhook: Webhook | undefined) => unknown} */
 function renderFields(fields, webhook) {
   const choices = SOURCES.map((source) => ({ value: source, label: t(`webhook.source.${source}`) }));
@@ -76,7 +82,8 @@ function renderFields(fields, webhook) {
     ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, hint: t("webhook.url_hint"), errorMessage: t("webhook.url_invalid") })}
     ${fields.choices("events", t("webhook.events"), choices, { values: checked, hint: t("webhook.events_hint") })}
     ${fields.input("header_name", t("webhook.header_name"), { ...header.name, value: webhook?.header_name, isOptional: true, hint: t("webhook.header_name_hint"), errorMessage: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
-    ${fields.input("header_value", t("webhook.header_value"), { ...header.value, isOptional: true, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), errorMessage: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`;
+    ${fields.input("header_value", t("webhook.header_value"), { ...header.value, isOptional: true, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), errorMessage: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}
+    ${fields.checkbox("is_cloud_events", t("webhook.cloud_events"), { value: webhook?.content_type === CLOUD_EVENTS, hint: t("webhook.cloud_events_hint") })}`;
 }
 
 /**
@@ -94,7 +101,7 @@ function deliveryOf(values, webhook) {
 /** @type {(values: Values, webhook: Webhook | undefined) => Access["WebhookEdit"]} */
 function bodyOf(values, webhook) {
   if (!values.all("events").length) throw new ValidationError({ events: t("webhook.events_missing") });
-  return { ...deliveryOf(values, webhook), ...headerChange(values) };
+  return { ...deliveryOf(values, webhook), ...headerChange(values), ...values.diff(contentTypeOf).changes };
 }
 
 /** @type {(name: string, values: Values, webhook: Webhook | undefined) => Promise<MutationResult>} */

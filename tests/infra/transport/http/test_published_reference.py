@@ -60,6 +60,8 @@ SESSION = {
     "mode": "physical",
     "starts_on": "2026-12-12",
 }
+# No example has this event, so the URL is never called.
+WEBHOOK = {"url": "http://127.0.0.1:1/", "events": ["campaign.activity_reopened.v1"]}
 SETUP = (
     ("membership", "/members", MEMBER | {"id": CHAIR}),
     (
@@ -73,6 +75,8 @@ SETUP = (
     ("campaign", "/templates", TEMPLATE),
     ("training", "/courses", COURSE),
     ("training", "/sessions", SESSION),
+    ("access", "/connections", {"name": "atlas", "unit": "SE", "scopes": []}),
+    ("access", "/connections/atlas/webhook", WEBHOOK),
 )
 """What the examples use, and do not create themselves."""
 
@@ -208,7 +212,8 @@ def play(system: System, service: str, package: str) -> None:
 
 @pytest.mark.slow
 def test_example_requests_succeed_on_a_new_installation(tmp_path: Path) -> None:
-    with closing(fork_server.start(SERVICES, tmp_path)) as running:
+    env = {"SAMTAL_WEBHOOK_NETWORKS": "127.0.0.1/32"}
+    with closing(fork_server.start(SERVICES, tmp_path, env)) as running:
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         for service, path, body in SETUP:
             response = system.call("POST", service, path, body)

@@ -25,6 +25,7 @@ ALWAYS = {
     "access.webhook.secret": "As a connection's secret.",
     "access.webhook_position.position": "A thread delivers the events in its own time.",
     "access.webhook_position.delivered_at": "As the position.",
+    "access.webhook_position.attempts": "As the position.",
     "access.webhook_position.leased_until": "As the position.",
     "metrics.scoreboard_version": "It counts batches of events, whose sizes vary.",
 }

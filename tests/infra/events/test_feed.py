@@ -121,7 +121,7 @@ def test_migration_adds_checkpoints_for_earlier_events(database: Database) -> No
         with time_machine.travel(at(minute), tick=False):
             append(database, *range(900))
         sequence(database)
-    migration = import_module("infra.database.migrations.versions.0003_feed_checkpoints")
+    migration = import_module("infra.database.migrations.versions.0004_feed_checkpoints")
     with database.transaction() as session:
         session.execute(text("DROP TABLE feed_checkpoint"))
         with Operations.context(MigrationContext.configure(session.connection())):

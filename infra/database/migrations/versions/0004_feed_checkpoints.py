@@ -6,7 +6,7 @@ from alembic import op
 from infra.database.migrations.operations import INSTANT
 
 revision = "feed_checkpoints"
-down_revision = "route_faults"
+down_revision = "trusted_time"
 
 
 def upgrade() -> None:

@@ -88,6 +88,7 @@ HOSTILE = {
     "unit": NO_CODE,
     "key": ("nothing", *NO_CODE),
     "name": NO_CODE,
+    "connection": NO_CODE,
     "year": NO_YEAR,
 }
 

@@ -168,6 +168,7 @@ def _acceptance(seeded: SeededData) -> Body:
 
 
 IN_PATHS: PathValues = {
+    "connection": lambda seeded: seeded.access.webhook(),
     "link_id": lambda seeded: seeded.access.link()["id"],
     "passkey_id": lambda seeded: seeded.access.other_passkey(),
 }
@@ -197,7 +198,6 @@ EXAMPLES = {
         path={"name": lambda seeded: seeded.access.party_connection()},
         replay="harmless",
     ),
-    "access GET /webhooks/{connection}": Example(path={"connection": _WEBHOOK["name"]}),
     "access PUT /connections/{name}/webhook": Example(
         _webhook,
         path=_WEBHOOK,

@@ -70,16 +70,35 @@ is_clone() { [[ -e .git ]] && git rev-parse --verify --quiet HEAD >/dev/null; }
 # build_image [OPTION…]: builds Samtal's image from the files of this folder.
 build_image() { SAMTAL_COMMIT=$(is_clone && git rev-parse --short HEAD) compose build "$@"; }
 
-# Saves the containers' logs beside the backups, where the watcher deletes them when they expire.
-save_logs() {
+has_containers() { [[ $(docker compose ps --all --quiet) ]]; }
+
+# Stores its input beside the backups, where the watcher deletes the oldest logs. Only Compose knows where that folder is.
+store_logs() {
     local name
-    if [[ -z $(docker compose ps --all --quiet) ]]; then
-        echo "There are no containers, and so no logs to save."
-        return
-    fi
     name=logs-$(date -u +%Y%m%dT%H%M%SZ).gz
-    # Only Compose knows where the backup folder is.
-    docker compose logs --no-color --timestamps </dev/null | gzip --fast |
+    gzip --fast |
         docker compose --progress quiet run --rm --no-deps --no-TTY --user "$(stat -c %u .):10001" migrate sh -c "umask 077 && cat >>/backups/$name" &&
         echo "The logs are saved in the backup folder, as $name."
 }
+
+save_logs() {
+    if ! has_containers; then
+        echo "There are no containers, and so no logs to save."
+        return
+    fi
+    docker compose logs --no-color --timestamps </dev/null | store_logs
+}
+
+# keeping_logs COMMAND…: runs a command that may replace running containers, whose logs Docker then deletes.
+keeping_logs() (
+    has_containers || { "$@"; exit; }
+    began_at=$(date -u +%Y-%m-%dT%H:%M:%SZ)
+    save_logs >/dev/null ||
+        fail "The logs could not be saved, so no container was replaced. Solve what is named above, or give the logs up by using docker compose itself."
+    # The containers go on logging until the command stops them.
+    last_lines=$(mktemp)
+    docker compose logs --no-color --timestamps --follow --since "$began_at" </dev/null >"$last_lines" 2>/dev/null 9<&- &
+    follower=$!
+    trap 'kill "$follower" 2>/dev/null || true; wait; store_logs <"$last_lines" >/dev/null || true; rm "$last_lines"' EXIT
+    "$@"
+)

@@ -38,7 +38,7 @@ def is_compose() -> bool:
 def start_command(*names: str) -> str:
     """Return the command that starts these services or containers, or all if none is named."""
     if is_compose():
-        words = ["docker compose up --detach", *names]
+        words = ["scripts/compose up --detach", *names]
     elif is_compose_demo():
         words = ["scripts/compose-demo start", *names]
     elif "KUBERNETES_SERVICE_HOST" in os.environ:

@@ -57,8 +57,8 @@ def _remedy(header: Header) -> str:
     source = f"{header.key_location} on {header.taken_on}"
     if is_compose():
         return (
-            f"put your copy of {source} in its place. Then delete the present data with: docker "
-            "compose down --volumes && docker compose up --detach --wait postgres rabbitmq"
+            f"put your copy of {source} in its place. Then delete the present data with: "
+            "scripts/compose down --volumes && scripts/compose up --detach --wait postgres rabbitmq"
         )
     if Path(header.key_location).name == secrets.FILE:
         return f"restore into a new data folder with a copy of the file that was {source}"

@@ -41,7 +41,8 @@ MIN_GAP = timedelta(hours=1)
 
 INTERIM_FILE_NAME = "samtal-%Y%m%dT%H%M%SZ-interim.backup"
 LOGS_FILE_NAME = "logs-%Y%m%dT%H%M%SZ.gz"
-"""The name under which scripts/save-logs saves the containers' logs."""
+"""The name under which the operator's scripts save the containers' logs."""
+MAX_SAVED_LOGS_BYTES = 10**9
 
 
 class DatedFile(NamedTuple):
@@ -54,6 +55,7 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
     try:
         backups = _list_files(folder, FILE_NAME)
         _delete_expired(settings, folder, backups)
+        _delete_excess_logs(folder)
         if _has_tonights_backup(backups):
             _delete_superseded(folder)
             if not _is_interim_due(settings, folder):
@@ -89,6 +91,15 @@ def _delete_expired(settings: Config, folder: Path, backups: list[DatedFile]) ->
         path.unlink()
     for path in misdated:
         _expire_misdated(path)
+
+
+def _delete_excess_logs(folder: Path) -> None:
+    """Keep the newest saved logs that fit in MAX_SAVED_LOGS_BYTES."""
+    total_bytes = 0
+    for file in reversed(_list_files(folder, LOGS_FILE_NAME)):
+        total_bytes += file.path.stat().st_size
+        if total_bytes > MAX_SAVED_LOGS_BYTES:
+            file.path.unlink()
 
 
 def _is_clock_doubted(settings: Config) -> bool:

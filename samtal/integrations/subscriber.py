@@ -245,7 +245,7 @@ def _warn_if_port_is_closed(settings: Config) -> None:
     if settings.broker_bind in LOOPBACK:
         click.echo(
             "The broker's port is closed to the network. To open it, add "
-            "SAMTAL_BROKER_BIND=0.0.0.0 to .env, and run: docker compose up --detach",
+            "SAMTAL_BROKER_BIND=0.0.0.0 to .env, and run: scripts/compose up --detach",
             err=True,
         )
 

@@ -1,4 +1,5 @@
 import os
+import re
 import sys
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
@@ -22,6 +23,9 @@ MAX_SHOWN_IDS = 3
 
 PAUSE_SECONDS = 2.0
 CHUNK_BYTES = 2**16
+
+DOCKER_STAMP = re.compile(rb"\| \d{4}-\S+ \{")
+"""The time in nanoseconds that `docker compose logs --timestamps` puts before a line."""
 
 Line = dict[str, Any]
 
@@ -57,13 +61,14 @@ def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
 
 def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
     matches: list[Line] = []
+    seen: set[bytes] = set()
     bytes_read = 0
     with progress() as bars:
         for name in files:
             with bars.open(name, "rb", description=name) as texts:
                 for text in texts:
                     bytes_read += len(text)
-                    matches += _matching([text], request_id)
+                    matches += _matching([text], request_id, seen)
     if not bytes_read:
         raise _empty_input_error(request_id)
     return _by_time(matches)
@@ -72,18 +77,19 @@ def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
 def _read_input(request_id: str) -> Iterator[Line]:
     """Yield a request's log lines from standard input, sorting them whenever the input pauses."""
     matches: list[Line] = []
+    seen: set[bytes] = set()
     rest = b""
     bytes_read = 0
     while chunk := os.read(sys.stdin.fileno(), CHUNK_BYTES):
         bytes_read += len(chunk)
         *texts, rest = (rest + chunk).split(b"\n")
-        matches += _matching(texts, request_id)
+        matches += _matching(texts, request_id, seen)
         if matches and not select([sys.stdin], [], [], PAUSE_SECONDS)[0]:
             yield from _by_time(matches)
             matches = []
     if not bytes_read:
         raise _empty_input_error(request_id)
-    yield from _by_time([*matches, *_matching([rest], request_id)])
+    yield from _by_time([*matches, *_matching([rest], request_id, seen)])
 
 
 def _empty_input_error(request_id: str) -> click.ClickException:
@@ -93,11 +99,19 @@ def _empty_input_error(request_id: str) -> click.ClickException:
     )
 
 
-def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
-    """Yield the parsed log lines that have the id, ignoring any prefix added by a log collector."""
+def _matching(lines: Iterable[bytes], request_id: str, seen: set[bytes]) -> Iterator[Line]:
+    """Yield the parsed log lines that have the id, ignoring any prefix added by a log collector.
+
+    Saved logs overlap, so a line with Docker's timestamp is added to `seen`, and yielded only once.
+    """
     for text in lines:
         if request_id.encode() not in text:
             continue
+        if stamp := DOCKER_STAMP.search(text):
+            stamped_line = text[stamp.start() :].rstrip()
+            if stamped_line in seen:
+                continue
+            seen.add(stamped_line)
         try:
             line = orjson.loads(text[text.find(b"{") :])
         except orjson.JSONDecodeError:

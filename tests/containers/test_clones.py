@@ -66,7 +66,7 @@ def test_copied_settings_are_refused(real: Stack, tmp_path: Path) -> None:
     shutil.copy(real.folder / ".env", other.folder)
     with pytest.raises(Failed, match=r"\.installed-"):
         other.compose("down", "--volumes")
-    for script in ("install", "upgrade", "samtal", "rotate-secrets", "save-logs"):
+    for script in ("install", "upgrade", "samtal", "rotate-secrets", "save-logs", "compose"):
         with pytest.raises(Failed, match="belongs to an installation in another clone"):
             other.run(f"scripts/{script}")
     assert has_data(real)

@@ -13,6 +13,7 @@ RUN_BLOCKS = {
 RUN_ELSEWHERE = {
     "docker compose build",  # tests/containers/test_restarts.py
     "docker compose down --volumes",  # tests/containers/test_restarts.py
+    "scripts/compose down --volumes",  # tests/containers/test_kept_logs.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
     "samtal acknowledge-loss",  # tests/samtal/doctor/test_lost_events.py
     "samtal confirm-clock 2027-03-01",  # tests/e2e/test_wrong_clock.py
@@ -48,3 +49,9 @@ def test_every_command_in_a_sentence_is_run() -> None:
         command for command in commands if not any(line.startswith(command) for line in lines)
     }
     assert untested == RUN_ELSEWHERE
+
+
+def test_guide_replaces_containers_only_in_ways_that_keep_their_logs() -> None:
+    # A pilot that has ended is deleted for good, together with its logs.
+    pilot = (FOLDER / "pilot.md").read_text("utf-8")
+    assert re.findall(r"docker compose (?:up|down|rm|create)\b", GUIDE.replace(pilot, "")) == []

@@ -49,10 +49,11 @@ def rehearse(clone: Path, *arguments: str, advice: str = "") -> subprocess.Compl
 
 
 def test_failed_restore_does_not_suggest_deleting_the_real_data(clone: Path) -> None:
-    advice = "Delete the present data with: docker compose down --volumes && docker compose up"
+    advice = "Delete the present data with: scripts/compose down --volumes && docker compose ps"
     result = rehearse(clone, "start", "old.backup", advice=advice)
     assert result.returncode == 1
     assert "docker compose" not in result.stdout
+    assert "scripts/compose" not in result.stdout
     assert "scripts/rehearse compose down --volumes" in result.stdout
     assert "The rehearsal failed" in result.stdout
 

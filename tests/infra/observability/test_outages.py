@@ -126,7 +126,7 @@ def test_failed_call_is_no_outage_while_its_cause_lasts(
 def test_remedy_in_compose_has_the_command(monkeypatch: pytest.MonkeyPatch, lines: Lines) -> None:
     monkeypatch.setenv("SAMTAL_INSTALLATION", "compose")
     outages.database("mail").failed(REFUSED)
-    assert "`docker compose up --detach postgres`" in lines[0]["remedy"]
+    assert "`scripts/compose up --detach postgres`" in lines[0]["remedy"]
 
 
 @pytest.mark.parametrize(("error", "remedy"), [(REFUSED, "Start"), (TimeoutError(), "Run")])

@@ -110,6 +110,16 @@ def test_missing_folder_is_named_with_remedy(settings: Config, tmp_path: Path) -
         back_up_if_due(settings, tmp_path / "gone")
 
 
+def test_oldest_saved_logs_are_deleted_when_all_exceed_a_gigabyte(
+    settings: Config, tmp_path: Path
+) -> None:
+    files = [old_backup(tmp_path, days, LOGS_FILE_NAME) for days in (3, 2, 1)]
+    for file in files:
+        os.truncate(file, 400_000_000)  # A sparse file, which takes no room.
+    back_up_if_due(settings, tmp_path)
+    assert [file.exists() for file in files] == [False, True, True]
+
+
 @pytest.mark.parametrize("name", [REPLACED_FILE_NAME, LOGS_FILE_NAME])
 def test_evidence_expires_and_is_no_nightly_backup(
     settings: Config, tmp_path: Path, name: str

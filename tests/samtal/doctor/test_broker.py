@@ -288,7 +288,7 @@ def test_stopped_server_of_compose_gets_one_line(site: Site, host: str) -> None:
 
     database = {"SAMTAL_DATABASE_URL": f"postgresql://samtal@{host}/{{service}}"}
     broker = {"SAMTAL_AMQP_URI": f"amqp://{host}/"}
-    start = "Run: docker compose up --detach"
+    start = "Run: scripts/compose up --detach"
     assert says(**database) == [f"not ok  database  PostgreSQL is not running. {start} postgres"]
     assert says(**broker)[0] == f"not ok  broker  RabbitMQ is not running. {start} rabbitmq"
     assert says(**database, **broker) == [f"not ok  services  Samtal is stopped. {start}"]

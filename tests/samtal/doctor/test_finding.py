@@ -30,7 +30,7 @@ def test_full_disk_is_named_before_what_it_has_broken() -> None:
 @pytest.mark.parametrize(
     ("variable", "value", "command"),
     [
-        ("SAMTAL_INSTALLATION", "compose", "docker compose up --detach mail"),
+        ("SAMTAL_INSTALLATION", "compose", "scripts/compose up --detach mail"),
         (
             "KUBERNETES_SERVICE_HOST",
             "10.0.0.1",

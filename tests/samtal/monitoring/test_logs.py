@@ -90,6 +90,15 @@ def test_piped_lines_are_sorted_by_their_start() -> None:
     ]
 
 
+def test_line_that_was_saved_twice_is_shown_once(tmp_path: Path) -> None:
+    line = json.dumps({"correlation_id": "join", "event": "mail_sent"})
+    first = f"2026-03-03T10:00:02.000000001Z {line}"
+    second = f"2026-03-03T10:00:02.000000002Z {line}"
+    (tmp_path / "log").write_text(f"mail-1  | {first}\nmail-1    | {first}\nmail-1    | {second}")
+    result = samtal(["logs", "follow", "join", str(tmp_path / "log")], tmp_path, {})
+    assert result.stdout.count("mail_sent") == 2
+
+
 def test_request_id_without_log_lines_is_an_error(tmp_path: Path) -> None:
     (tmp_path / "log").write_text("{}\n", encoding="utf-8")
     result = samtal(["logs", "follow", "nobody", str(tmp_path / "log")], tmp_path, {}, ok=False)

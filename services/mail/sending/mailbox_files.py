@@ -49,6 +49,14 @@ def delete_expired(mailbox: Path) -> None:
             file.unlink(missing_ok=True)
 
 
+def delete_misdated(mailbox: Path) -> None:
+    """Delete the files that a wrong clock has dated far ahead, as they would outlive LIFETIME."""
+    limit = clock.now() + clock.MAX_AHEAD
+    for file in _list_files(mailbox):
+        if not _is_stored_before(file, limit):
+            file.unlink(missing_ok=True)
+
+
 def erase(mailbox: Path, person_ids: Collection[UUID], erased_at: datetime) -> None:
     """Delete the people's files, and the earlier files that name nobody, as any may be theirs."""
     erased = {person_id.hex for person_id in person_ids}

@@ -3,12 +3,18 @@
 import json
 from datetime import timedelta
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
+import time_machine
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
+from infra.contracts.recipients import AnswerLinksRequest
 from infra.localisation import clock
 from infra.localisation.clock import today
 from infra.security.scopes import SCOPES
+from services.access.links.consultations import ConsultationLink, create_links
 from services.access.roles.scopes import VOLUNTEER_SCOPE, scopes_of
 from tests.access.factories import ELSEWHERE, UNIT, Respondent
 from tests.conftest import System
@@ -153,3 +159,11 @@ def test_logs_and_events_do_not_reveal_who_answered(respondent: Respondent) -> N
     assert "/consultations/<uuid:consultation_id>/answers" not in log
     assert respondent.member_id not in log + json.dumps(events)
     assert respondent.link_token not in log
+
+
+def test_link_created_during_a_leap_of_the_clock_deletes_no_other(session: Session) -> None:
+    request = AnswerLinksRequest(question_id=uuid4(), member_ids=[uuid4()])
+    create_links(session, request)
+    with time_machine.travel(clock.now() + timedelta(days=1000)):
+        create_links(session, request)
+    assert len(session.scalars(select(ConsultationLink)).all()) == 2

@@ -1,14 +1,17 @@
 """Erasure and expiry reach the local mailbox."""
 
 from collections.abc import Callable
+from datetime import timedelta
 from mailbox import Maildir
 from pathlib import Path
 from typing import Any
 
 import pytest
+import time_machine
 
 from infra.contracts.recipients import Recipient
 from infra.events.event import Event
+from infra.localisation import clock
 from services.mail.members.changes import ErasedData, ProspectData, merge_joined_prospects
 from services.mail.members.entrypoints import MemberEntrypoints
 from services.mail.sending.entrypoints import SendingEntrypoints
@@ -116,3 +119,19 @@ def test_files_expire_after_seven_days(
     travel(hours=1)
     SendingEntrypoints.delete_old_local_mail(local)
     assert recipients(tmp_path) == [member.email]
+
+
+def test_mail_stored_under_a_wrong_clock_is_deleted_afterwards(
+    local: MailHarness, tmp_path: Path
+) -> None:
+    local.person()
+    local.write()
+    local.send()
+    with time_machine.travel(clock.now() + timedelta(days=1000)):
+        local.write()
+        local.send()
+    with time_machine.travel(clock.now() - timedelta(days=1000)):
+        SendingEntrypoints.delete_old_local_mail(local)
+    assert len(recipients(tmp_path)) == 2
+    SendingEntrypoints.delete_old_local_mail(local)
+    assert len(recipients(tmp_path)) == 1

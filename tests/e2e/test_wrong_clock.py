@@ -80,6 +80,8 @@ def wait_until_jobs_are_postponed(system: System) -> None:
 def test_leap_destroys_nothing_until_the_clock_is_confirmed(tmp_path: Path) -> None:
     with running_later(tmp_path, timedelta()) as system:
         add_former_member_and_consultation(system)
+        published = "SELECT min(is_published) FROM membership_notice"
+        eventually(lambda: read(tmp_path, "membership", published), "the departure is announced")
         system.settle_mail()
     stored = Stored(system, None)
     before = {service: stored.of(service) for service in SERVICES}

@@ -84,6 +84,30 @@ def test_undone_merge_stays_in_audit_log_and_mail(
     assert [entry["who"] for entry in log if entry["what"] == "patch"] == [registrar.member_id] * 2
 
 
+@pytest.mark.parametrize("is_author_kept", [True, False])
+def test_authors_own_export_has_her_secrets_after_a_merge(
+    embedded: System, registrar: Member, is_author_kept: bool
+) -> None:
+    author = Member(embedded, BRANCH)
+    imported = Member(embedded, BRANCH, email=None)
+    ok(author.use_code())
+    proposal = {"topic": "skola", "text": f"Fler bussar, förslag {int(is_author_kept)}."}
+    ok(author.call("POST", "campaign", "/me/proposals", proposal))
+    kept, duplicate = (author, imported) if is_author_kept else (imported, author)
+    call(registrar, f"POST /members/{duplicate.member_id}/merge", {"into": kept.member_id})
+    embedded.settle()
+    browser = Device(embedded)
+    ok(browser.request_code(author.email))
+    ok(browser.verify_code(code_sent_to(embedded, author.email)))
+    token = ok(browser.post("/access/me/token"))["token"]
+
+    export = ok(send(embedded, token, "membership GET /me/export"))
+
+    assert [row["text"] for row in export["campaign"]["proposals"]] == [proposal["text"]]
+    assert export["access"]["sign_ins"] != []
+    assert ("confidential_until" in export["merged"][0]) == is_author_kept
+
+
 def test_chain_of_merges_warns_nominee_and_appointing_chair(
     embedded: System, registrar: Member, chair: Member
 ) -> None:

@@ -26,6 +26,7 @@ from infra.contracts.privacy import (
     History,
     HistoryEntry,
     PersonRequest,
+    Rows,
 )
 from infra.core.errors import Conflict, Unavailable
 from infra.database.attempts import count_own_action
@@ -44,6 +45,7 @@ from infra.programme.tree import Tree
 from infra.service import event_handler, http, timer
 from infra.service.base import LIST_CHANGES
 from infra.validation.partial_dates import first_day
+from infra.validation.schema import not_none
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
@@ -111,6 +113,7 @@ from services.membership.privacy.pseudonymise import (
     pseudonymise,
 )
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
+from services.membership.privacy.withheld_records import find_withheld
 from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.register.merging.snapshots import has_voidable_merge
 
@@ -167,21 +170,22 @@ class PrivacyEntrypoints(EntrypointsBase):
         """Export everything that all services store about the member who has signed in.
 
         Unlike an officer's export, this includes confidential data such as proposals and course
-        ratings. That data is left out while a merge with a duplicate record can still be undone,
-        because it might belong to somebody else. The export is logged.
+        ratings. While a merge can be undone, the duplicate may be somebody else. Its confidential
+        data then needs a sign-in with a code to the duplicate's e-mail address. Otherwise its row
+        in `merged` has `confidential_until`. The export is logged.
         """
+        person = not_none(self.caller.person)
         with self.database.transaction() as session:
             member_id = get_own_member(session).id
             count_own_action(session, "export", member_id)
-            ids = all_ids_of(session, member_id)
-            shows_confidential = not has_voidable_merge(session, member_id)
-        others = self._export_from_others(PersonRequest(ids=ids, is_own=shows_confidential))
+            withheld = find_withheld(session, vault, person)
+            requests = export.split_request(all_ids_of(session, member_id), withheld, is_own=True)
+        others = self._export_from_others(*requests)
         with self.database.transaction() as session:
             self._log_access(session, member_id, OWN_EXPORT, "export")
             # The member may have been merged while the other services answered.
-            if shows_confidential and has_voidable_merge(session, member_id):
-                shows_confidential = False
-            own = export.export_member(session, vault, member_id, is_own=shows_confidential)
+            withheld = find_withheld(session, vault, person)
+            own = export.export_member(session, vault, member_id, is_own=True, withheld=withheld)
             return self._combine_exports(session, own, others)
 
     @http(
@@ -449,7 +453,11 @@ class PrivacyEntrypoints(EntrypointsBase):
             session, who=self.caller.subject, members=[person_id], purpose=purpose, what=what
         )
 
-    def _export_from_others(self, request: PersonRequest) -> Mapping[str, object]:
+    def _export_from_others(self, *requests: PersonRequest) -> Mapping[str, object]:
+        parts = [self._ask_others(request) for request in requests]
+        return {name: export.join_sections(part[name] for part in parts) for name in EXPORT_PERSON}
+
+    def _ask_others(self, request: PersonRequest) -> Mapping[str, Mapping[str, Rows]]:
         replies = self.rpc.ask_each(EXPORT_PERSON, request)
         missing = [name for name in EXPORT_PERSON if name not in replies]
         if missing:

@@ -8,7 +8,7 @@ and the last name select the similar names, and each of those is then decrypted 
 Nora Norén, the first step also finds "Nora Norell", and the second step rejects it.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from uuid import UUID
 
 from sqlalchemy import (
@@ -29,14 +29,15 @@ from services.membership.roles.nominees import Nomination, NominationContent
 
 
 def export_nominations(
-    session: Session, vault: Vault, member_id: UUID
+    session: Session, vault: Vault, member_id: UUID, without: Collection[UUID] = ()
 ) -> list[Mapping[str, object]]:
     """Export the nominations that the member made or is named in, without any member ids.
 
     A nominee gets the reason, but not the nominator's name. The form tells the nominator so.
     """
     query = select(Nomination).where(
-        _made_by_or_matched_to_condition(member_id) | _similar_name_condition(session, member_id)
+        _made_by_or_matched_to_condition(member_id) | _similar_name_condition(session, member_id),
+        Nomination.id.not_in(without),
     )
     rows: list[Mapping[str, object]] = []
     for nomination in session.scalars(query.order_by(Nomination.made_on, Nomination.id)):

@@ -10,10 +10,11 @@ from infra.core.errors import Forbidden, Invalid, TooManyRequests
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
-from infra.security.caller import Caller
+from infra.security.caller import Caller, Person
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
+from services.membership.privacy.withheld_records import find_withheld
 from services.membership.register.correspondence.weeks import count_people
 from services.membership.roles import nominees
 from services.membership.roles.nominees import Nomination
@@ -127,6 +128,30 @@ def test_nomination_follows_a_merge_and_its_undoing(do: Changes) -> None:
     assert stored(do) == {nomination: member}
     do.void_merge(duplicate)
     assert stored(do) == {nomination: duplicate}
+
+
+@pytest.mark.parametrize(
+    ("own_email", "reach", "reasons"),
+    [
+        (None, None, ["Dubblett", "Egen"]),
+        (None, "1280", ["Egen"]),
+        ("b@example.se", None, ["Egen"]),
+    ],
+)
+def test_export_has_a_duplicates_nominations_only_for_its_mailbox(
+    do: Changes, own_email: str | None, reach: str | None, reasons: list[str]
+) -> None:
+    duplicate = do.join(email="a@example.se")
+    member = do.join(email=own_email)
+    nominate(do, duplicate, reason="Dubblett")
+    nominate(do, member, reason="Egen")
+    do.merge(duplicate, member)
+
+    with do.database.read_only() as session:
+        withheld = find_withheld(session, do.vault, Person(member, uuid4(), reach=reach))
+        export: Any = export_member(session, do.vault, member, is_own=True, withheld=withheld)
+
+    assert sorted(row["reason"] for row in export["nominations"]) == reasons
 
 
 def test_nominations_are_deleted_after_a_year(do: Changes) -> None:

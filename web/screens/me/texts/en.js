@@ -176,8 +176,7 @@ export default {
   "me.end_about": "That browser is signed out within a minute, and loses what is not saved.",
   "me.end_title": "Sign out the other browser?",
   "me.export": "Your data",
-  "me.export_about":
-    "Everything that {party.the} stores about you, as a file. If you were registered twice and the records were merged in the last 30 days, your proposals and sign-ins are left out.",
+  "me.export_about": "Everything that {party.the} stores about you, as a file.",
   "me.hand_back": "Hand back",
   "me.hand_back_about": "The task becomes open, so that somebody else can take it.",
   "me.hand_back_title": "Hand the task back?",

@@ -173,8 +173,7 @@ export default {
   "me.end_about": "Den webbläsaren loggas ut inom en minut, och det som inte är sparat där går förlorat.",
   "me.end_title": "Logga ut den andra webbläsaren?",
   "me.export": "Registerutdrag",
-  "me.export_about":
-    "Allt som {party.the} har sparat om dig, som en fil. Om du har stått två gånger i registret saknas dina förslag och inloggningar i 30 dagar efter att posterna slogs ihop.",
+  "me.export_about": "Allt som {party.the} har sparat om dig, som en fil.",
   "me.hand_back": "Lämna tillbaka",
   "me.hand_back_about": "Sysslan blir ledig, så att någon annan kan ta den.",
   "me.hand_back_title": "Lämna tillbaka sysslan?",

@@ -29,7 +29,7 @@ class MailRequest:
 RecordType = Literal[
     "application", "signature", "address_request", "address_change", "membership_notice"
 ]
-MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
+MembershipChange = Literal["ended", "lapsed", "restored", "moved", "corrected"]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -128,7 +128,7 @@ def read_address_change(reader: ContentReader, message: Message, mail: RecordMai
 
 
 def read_membership_change(reader: ContentReader, message: Message, mail: RecordMail) -> Content:
-    """Fill in the notice that a membership has ended, lapsed, been restored or been moved."""
+    """Fill in the notice about a membership that has ended, been moved or otherwise changed."""
     values = {
         "unit": reader.unit_name(mail.recipient.unit),
         "when": reader.phrases.format_instant(not_none(mail.changed_at)),

@@ -41,7 +41,7 @@ class SignInChange(Base):
 
 
 class MembershipNotice(Base):
-    """A mail that tells a member that their membership was ended, moved or restored.
+    """A mail that tells a member that their membership was ended, moved, restored or corrected.
 
     `notices.py` creates these. `address` is None for the member's current e-mail address. When that
     is replaced, the old one is stored here, as an encrypted FormerAddressData.

@@ -26,6 +26,7 @@ from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.queries import lock_members
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
+from services.membership.register.notices import with_notice
 from services.membership.register.updates import update_member
 from services.membership.roles.corrections import void_role
 from services.membership.roles.held_roles import start_role
@@ -105,19 +106,20 @@ def record_notes(
     lock_members(session, member_id, mentor_id)
     member = get_row(session, Member, member_id)
     require_access(member.unit)
-    if notes.replaces:
-        _void_parts(session, member, notes.replaces, require_access)
-    if notes.task:
-        require_access(notes.task.unit)
-        task = RoleRequest(**vars(notes.task), member_id=member.id, role=TASK_ROLE)
-        start_role(session, tree, task)
-    if notes.mentorship:
-        require_access(notes.mentorship.unit)
-        mentorship = MentorshipRequest(**vars(notes.mentorship), mentee_id=member.id)
-        start_mentorship(session, tree, mentorship)
-    _change_interests(session, vault, member, notes)
-    if notes.call:
-        record_call(session, member, notes.call)
+    with with_notice(session, member):  # A replaced call or task may have confirmed the member.
+        if notes.replaces:
+            _void_parts(session, member, notes.replaces, require_access)
+        if notes.task:
+            require_access(notes.task.unit)
+            task = RoleRequest(**vars(notes.task), member_id=member.id, role=TASK_ROLE)
+            start_role(session, tree, task)
+        if notes.mentorship:
+            require_access(notes.mentorship.unit)
+            mentorship = MentorshipRequest(**vars(notes.mentorship), mentee_id=member.id)
+            start_mentorship(session, tree, mentorship)
+        _change_interests(session, vault, member, notes)
+        if notes.call:
+            record_call(session, member, notes.call)
 
 
 def void_notes(
@@ -128,7 +130,8 @@ def void_notes(
     require_access: RequireUnit,
 ) -> None:
     """Take back the notes of a call to a locked member."""
-    _void_parts(session, member, notes, require_access)
+    with with_notice(session, member):  # The call or the task may have confirmed the member.
+        _void_parts(session, member, notes, require_access)
     _change_interests(session, vault, member, notes)
 
 

@@ -48,6 +48,7 @@ from services.membership.register.addresses import (
 )
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.merging.payments import store_lowered_fee, store_own_payments
+from services.membership.register.notices import with_notice
 from services.membership.register.reverted_edits import revertible_edit
 from services.membership.register.single_sign_on import record_number_change
 from services.membership.roles.holders import check_may_change
@@ -149,7 +150,8 @@ def _update_columns(session: Session, member: Member, changes: MemberPatch) -> N
             # "2026" means 31 December, unless a day in 2026 is already stored.
             paid_until = last_day(updated(member.paid_until, paid_until))
         is_correction = bool(provided.get("revision"))  # Only a RevisedMemberPatch has this field.
-        record_payment(session, member, paid_until, is_correction=is_correction)
+        with with_notice(session, member):
+            record_payment(session, member, paid_until, is_correction=is_correction)
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)

@@ -39,6 +39,7 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, MemberView
+from services.membership.register.notices import with_notice
 from services.membership.register.segments import elected_members
 from services.membership.roles import (
     boards,
@@ -138,7 +139,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         """Void a role that was recorded by mistake, as if it had never started."""
         self._require_scope_and_passkey(held_role.role)
         corrections.lock_with_holder(session, held_role)
-        corrections.void_role(session, held_role)
+        with with_notice(session, session.get_one(Member, held_role.member_id)):
+            corrections.void_role(session, held_role)
         return held_role
 
     @http(

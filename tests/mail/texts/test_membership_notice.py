@@ -14,4 +14,4 @@ def test_subject_says_what_changed_but_not_that_the_fee_is_unpaid(language: str)
     changes = get_args(MembershipChange)
     subjects = {change: render(template, {change: True}).subject for change in changes}
     assert subjects.pop("lapsed") == subjects["ended"]
-    assert len(set(subjects.values())) == len(subjects) == 3
+    assert len(set(subjects.values())) == len(subjects) == 4

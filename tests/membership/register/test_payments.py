@@ -63,7 +63,7 @@ class Fees(Changes):
     def exempt(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
             member = locked(session, Member, member_id)
-            payments.set_exemption(member, payments.Exemption(is_fee_exempt=True))
+            payments.set_exemption(session, member, payments.Exemption(is_fee_exempt=True))
 
     def read(self, member_id: UUID) -> Member:
         return stored_member(self.database, member_id)

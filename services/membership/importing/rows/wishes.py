@@ -26,7 +26,7 @@ def grant_exemption(run: Run, row: WorkingRow) -> None:
     choices = ["exempt", SKIP]
     question = Finding("exemption", "paid_until", "", row.values.exemption, choices, is_open=True)
     if row.ask(run, question) != SKIP:
-        set_exemption(member, Exemption(is_fee_exempt=True))
+        set_exemption(run.session, member, Exemption(is_fee_exempt=True))
         row.note_changes("is_fee_exempt")
 
 

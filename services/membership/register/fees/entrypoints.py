@@ -105,5 +105,5 @@ class FeeEntrypoints(EntrypointsBase):
         self, session: Session, member: Member, body: payments.Exemption
     ) -> payments.Exemption:
         """Set whether a member owes no fee, such as an honorary or life member."""
-        payments.set_exemption(member, body)
+        payments.set_exemption(session, member, body)
         return body

@@ -18,6 +18,7 @@ from services.membership.register.departure_undo import void_departure
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.fees.fee_lists import Fee, FoundFee
 from services.membership.register.merging.payments import record_retired_payment
+from services.membership.register.notices import with_notice
 from services.membership.register.updates import update_member
 
 
@@ -37,11 +38,12 @@ class RecordedFee(FoundFee):
     """Whether the membership was ended as unpaid, although a payment now covers today."""
 
 
-def set_exemption(member: Member, exemption: Exemption) -> None:
+def set_exemption(session: Session, member: Member, exemption: Exemption) -> None:
     if member.status != "member":
         raise Conflict("not_current_member", "Only a current member can be exempt from the fee.")
     member.check_no_code_name()
-    member.is_fee_exempt = exemption.is_fee_exempt
+    with with_notice(session, member):
+        member.is_fee_exempt = exemption.is_fee_exempt
 
 
 def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> RecordedFee:

@@ -63,6 +63,7 @@ def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Offic
         request = f"POST /nominees/{nomination_id}/match"
         return int(ask(committee, request, {"member_id": member.member_id}).status_code)
 
+    assert match(theirs, nominator) == 200
     assert match(theirs, nominee) == 200
     assert match(theirs, helper) == 409
     assert match(own, helper) == 403

@@ -379,8 +379,9 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         nomination: Nomination,
         body: nominees.MatchRequest,
     ) -> Nomination:
-        """Permanently link a nomination, which has only a name, to a member in the register.
+        """Link a nomination, which has only a name, to a member in the register.
 
+        A wrong match can be corrected once, by sending another member.
         The nominator may do this only if they may also read members' contact details.
         """
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)

@@ -21,6 +21,7 @@ from sqlalchemy import (
     Select,
     String,
     delete,
+    false,
     select,
     update,
 )
@@ -72,6 +73,8 @@ class Nomination(Base):
     made_on: Mapped[date]
     nominator_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
     nominee_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
+    # The first match was wrong, and has been replaced.
+    is_match_final: Mapped[bool] = mapped_column(default=False, server_default=false())
     content: Mapped[bytes] = mapped_column(LargeBinary)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     first_name_index: Mapped[bytes] = mapped_column(LargeBinary)
@@ -117,6 +120,8 @@ class ListedNomination:
     nominator_id: UUID
     nominator_name: str | None = UNSET
     nominee_id: UUID | None
+    is_match_final: bool
+    """Whether the match has been corrected, which is allowed once."""
     contact: ContactResponse = UNSET
 
 
@@ -200,13 +205,16 @@ def list_nominations(
 def match_nomination(
     session: Session, tree: Tree, caller: Caller, nomination: Nomination, member_id: UUID
 ) -> None:
-    """Match a nomination to the member whom it names. The nomination must be locked."""
+    """Match a nomination to the member whom it names. The nomination must be locked.
+
+    A match shows the member's contact details to the committee, so it can be corrected only once.
+    """
     if nomination.nominee_id == member_id:
         return
-    if nomination.nominee_id is not None:
+    if nomination.is_match_final:
         raise Conflict(
             "nomination_matched",
-            "The nomination is matched to another member. Discard it if that is wrong.",
+            "The match has already been corrected once. Discard the nomination if it is wrong.",
         )
     if caller.subject == str(nomination.nominator_id) and CONTACTS_SCOPE not in caller.scopes:
         raise Forbidden(
@@ -215,6 +223,7 @@ def match_nomination(
         )
     # This raises Invalid unless the nominee is a current member of the nomination's unit.
     lock_eligible_member(session, tree, member_id, nomination.unit, "member_id", clock.today())
+    nomination.is_match_final = nomination.nominee_id is not None
     nomination.nominee_id = member_id
 
 

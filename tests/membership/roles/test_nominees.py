@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import update
 
 from infra.contracts.weeks import WeekRequest
-from infra.core.errors import Forbidden, Invalid, TooManyRequests
+from infra.core.errors import Conflict, Forbidden, Invalid, TooManyRequests
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
@@ -64,6 +64,18 @@ def test_daily_limit_counts_attempts_but_no_replay(do: Changes) -> None:
 def test_match_needs_a_member_of_the_unit(do: Changes) -> None:
     with pytest.raises(Invalid):
         match(do, nominate(do, do.join()), do.join(unit="1281"))
+
+
+def test_wrong_match_can_be_corrected_once(do: Changes) -> None:
+    nomination = nominate(do, do.join())
+    wrong, right = do.join(), do.join()
+
+    for member in (wrong, wrong, right, right):
+        match(do, nomination, member)
+
+    with pytest.raises(Conflict, match="corrected once"):
+        match(do, nomination, wrong)
+    assert stored(do) == {nomination: right}
 
 
 def test_only_own_export_has_nominations_and_names_nobody_else(do: Changes) -> None:

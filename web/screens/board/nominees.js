@@ -29,10 +29,11 @@ export function renderNomineeContactCell({ contact }) {
  * @param {Nomination} nomination
  * @param {string} unit
  */
-async function askWhichMember({ id, name }, unit) {
+async function askWhichMember({ id, name, nominee_id }, unit) {
   const member = await pickByName(t("nominees.match_title", { name }), { unit, purpose, name });
   if (!member) return;
-  const message = t("nominees.match_about", { written: name, name: member.name });
+  const names = { written: name, name: member.name };
+  const message = nominee_id ? t("nominees.rematch_about", names) : t("nominees.match_about", names);
   await confirmAndMutate(
     { title: t("nominees.match_question"), message, confirmLabel: t("nominees.match_yes") },
     async () => {
@@ -73,15 +74,23 @@ const renderNominatorCell = (nomination) =>
 /** @param {Context} context */
 export function createNomineesView({ session, unit }) {
   /** @param {Nomination} nomination */
+  const mayMatch = (nomination) =>
+    nomination.nominator_id !== session.subject || session.scopes.includes("membership:contacts");
+  /** @param {Nomination} nomination */
+  function renderMenu(nomination) {
+    const discard = button(t("nominees.discard"), () => askToDiscard(nomination), { isDestructive: true });
+    const rematch = button(t("nominees.rematch"), () => askWhichMember(nomination, unit.code));
+    const mayRematch = nomination.nominee_id && !nomination.is_match_final && mayMatch(nomination);
+    return moreMenu(mayRematch ? [rematch, discard] : [discard], nomination.name);
+  }
+  /** @param {Nomination} nomination */
   function renderContactOrMatch(nomination) {
     const isMatched = Boolean(nomination.nominee_id);
     if (isMatched)
       return nomination.contact
         ? renderNomineeContactCell(nomination)
         : html`<span class="soft">${t("nominees.gone")}</span>`;
-    const isOwn = nomination.nominator_id === session.subject;
-    const mustBeMatchedBySomebodyElse = isOwn && !session.scopes.includes("membership:contacts");
-    if (mustBeMatchedBySomebodyElse) return html`<span class="soft">${t("nominees.own")}</span>`;
+    if (!mayMatch(nomination)) return html`<span class="soft">${t("nominees.own")}</span>`;
     return button(t("nominees.match"), () => askWhichMember(nomination, unit.code), { ariaContext: nomination.name });
   }
   return createPagedList(
@@ -92,13 +101,7 @@ export function createNomineesView({ session, unit }) {
       { label: t("roles.role"), cell: renderRoleCell },
       { label: t("nominees.by"), cell: renderNominatorCell },
       { label: t("nominees.contact"), cell: renderContactOrMatch },
-      {
-        cell: (nomination) =>
-          moreMenu(
-            [button(t("nominees.discard"), () => askToDiscard(nomination), { isDestructive: true })],
-            nomination.name,
-          ),
-      },
+      { cell: renderMenu },
     ],
   );
 }

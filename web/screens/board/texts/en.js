@@ -121,11 +121,14 @@ export default {
   "nominees.gone": "No longer a member here",
   "nominees.match": "Find in the register",
   "nominees.match_about":
-    "The nomination of “{written}” is tied to {name}, and you see their contact details. That cannot be changed, and they can see that you read them.",
+    "The nomination of “{written}” is tied to {name}, and you see their contact details. They can see that you read them.",
   "nominees.match_question": "Is this the right person?",
   "nominees.match_title": "Who is {name}?",
   "nominees.match_yes": "Yes, show the details",
   "nominees.matched": "The nomination is tied to {name}.",
+  "nominees.rematch": "Choose another member",
+  "nominees.rematch_about":
+    "The nomination of “{written}” is tied to {name} instead. You cannot change it again, and they can see that you read their contact details.",
   "nominees.own": "Your own nomination. Somebody else must find the person in the register.",
 
   "paused.title": "Paused mailings",

@@ -121,11 +121,14 @@ export default {
   "nominees.gone": "Inte längre medlem här",
   "nominees.match": "Hitta i registret",
   "nominees.match_about":
-    "Nomineringen av ”{written}” knyts till {name}, och du ser personens kontaktuppgifter. Det går inte att ändra, och personen kan se att du har läst dem.",
+    "Nomineringen av ”{written}” knyts till {name}, och du ser personens kontaktuppgifter. Personen kan se att du har läst dem.",
   "nominees.match_question": "Är det rätt person?",
   "nominees.match_title": "Vem är {name}?",
   "nominees.match_yes": "Ja, visa uppgifterna",
   "nominees.matched": "Nomineringen är knuten till {name}.",
+  "nominees.rematch": "Välj en annan medlem",
+  "nominees.rematch_about":
+    "Nomineringen av ”{written}” knyts i stället till {name}. Du kan inte ändra det igen, och personen kan se att du har läst kontaktuppgifterna.",
   "nominees.own": "Din egen nominering. Någon annan måste hitta personen i registret.",
 
   "paused.title": "Pausade utskick",

@@ -17,7 +17,6 @@ RUN_ELSEWHERE = {
     "docker compose stop gateway",  # tests/containers/test_second_year.py
     "samtal acknowledge-loss",  # tests/samtal/doctor/test_lost_events.py
     "samtal confirm-clock 2027-03-01",  # tests/e2e/test_wrong_clock.py
-    "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal doctor --all",  # tests/chaos/copies.py
     "samtal finish-restore",  # tests/deploy/test_restore.py
     "samtal finish-restore access",  # tests/samtal/backup/test_removals.py

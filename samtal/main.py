@@ -10,7 +10,7 @@ from logging.handlers import BufferingHandler
 import click
 
 from infra.core.errors import ConfigError
-from samtal.installation.extras import require_extras
+from samtal.installation.installed_services import require_all_services
 
 # eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
@@ -86,7 +86,7 @@ MODULES = {
 """The module in `samtal` that defines each command."""
 
 SERVICE_COMMANDS = ("run", "migrate", "token", "secrets", "broker-definitions")
-"""The commands that work with only one service installed. The others need the extra `operator`."""
+"""The commands that work with only one service installed. The others need all services."""
 
 
 class Commands(click.Group):
@@ -99,7 +99,7 @@ class Commands(click.Group):
         if cmd_name not in COMMANDS:
             return None
         if cmd_name not in SERVICE_COMMANDS:
-            require_extras(["operator"])
+            require_all_services()
         module = import_module(f"samtal.{MODULES[cmd_name]}")
         command: click.Command = module.command
         return command

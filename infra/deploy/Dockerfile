@@ -15,11 +15,13 @@ RUN /tools/bin/pip download --dest /wheels --requirement requirements.lock
 COPY pyproject.toml ./
 ARG SERVICE
 ARG EXTRA
+# A service's own image gets only its dependency group, which uv refuses to read from an unmanaged project.
 # Like pip, this ignores library files that cannot be byte-compiled, such as templates.
-RUN extras=${SERVICE:+--extra $SERVICE ${EXTRA:+--extra $EXTRA}} \
+RUN groups=${SERVICE:+--group $SERVICE ${EXTRA:+--group $EXTRA}} \
+    && sed -i '/^managed = /d' pyproject.toml \
     && python -m venv --without-pip /venv \
     && /tools/bin/uv pip install --python /venv --no-cache --no-index --find-links /wheels \
-        --requirements pyproject.toml ${extras:---all-extras} \
+        ${groups:---requirements pyproject.toml --all-extras} \
     && find /venv -type d -name tests -prune -exec rm -r {} + \
     && (/venv/bin/python -m compileall -q -j 0 /venv/lib || true)
 COPY infra ./infra

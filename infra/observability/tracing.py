@@ -29,8 +29,8 @@ def configure(services: Sequence[str], url: str) -> None:
         export = import_module("opentelemetry.sdk.trace.export")
     except ImportError as error:
         raise ConfigError(
-            "SAMTAL_TRACES needs an extra: pip install '.[traces]', or build the service's image "
-            "with --build-arg EXTRA=traces"
+            "SAMTAL_TRACES needs an extra. Run pip install '.[traces]' in a clone of the project, "
+            "or build the service's image with --build-arg EXTRA=traces"
         ) from error
     begin(services, export.BatchSpanProcessor(exporter.OTLPSpanExporter(endpoint=url)))
 

@@ -95,7 +95,7 @@ def _check_geography(programme: Programme) -> Iterator[Fault]:
         return
     if not bounds:
         yield Fault("country.bounds", "Is missing. Add it, or remove country.projection.")
-    # Only the campaign service uses the projection, and only its extra has this library.
+    # Only the campaign service uses the projection, and only its image has this library.
     if not find_spec("pyproj"):
         return
     from pyproj import CRS, exceptions  # noqa: PLC0415

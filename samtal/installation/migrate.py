@@ -17,7 +17,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.model import Programme
 from samtal.installation.command_log import record_command
-from samtal.installation.extras import require_services
+from samtal.installation.installed_services import require_services
 
 RETRY_SECONDS = 0.5
 

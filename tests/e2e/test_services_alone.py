@@ -1,4 +1,4 @@
-"""Each service works with only its own files, and the packages of its own extra."""
+"""Each service works with only its own files, and the packages of its own dependency group."""
 
 import sys
 from collections.abc import Iterator
@@ -7,6 +7,7 @@ from pathlib import Path
 
 import grimp
 import pytest
+from packaging.requirements import Requirement
 
 from infra.config import SERVICES
 from infra.localisation import clock
@@ -15,8 +16,14 @@ from tests.conftest import System, own_databases
 from tests.e2e.retries import post_twice
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
-from tests.support.lone_services import LoneService, entries_of, packages_of
-from tests.support.process import PROJECT, eventually
+from tests.support.lone_services import (
+    PYPROJECT,
+    LoneService,
+    entries_of,
+    packages_of_service,
+    requirements_of_group,
+)
+from tests.support.process import eventually
 
 pytestmark = pytest.mark.slow
 
@@ -59,17 +66,30 @@ def alone(
 
 
 def test_metrics_needs_at_most_50_packages() -> None:
-    assert len(packages_of("samtal", "metrics")) <= 50
+    assert len(packages_of_service("metrics")) <= 50
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_extra_has_every_package_that_service_can_import(
+def test_plain_installation_has_packages_of_service(service: str) -> None:
+    installed = {Requirement(line).name for line in PYPROJECT["project"]["dependencies"]}
+    needed = {requirement.name for requirement in requirements_of_group(service)}
+    assert needed - installed == set()
+
+
+def test_group_for_traces_has_packages_of_extra() -> None:
+    extra = PYPROJECT["project"]["optional-dependencies"]["traces"]
+    in_group = {requirement.name for requirement in requirements_of_group("traces")}
+    assert in_group == {Requirement(line).name for line in extra}
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_group_has_every_package_that_service_can_import(
     imports: grimp.ImportGraph, service: str
 ) -> None:
     modules = imports.find_upstream_modules(f"services.{service}", as_package=True)
     for command in SERVICE_COMMANDS:
         modules |= imports.find_upstream_modules(f"samtal.{MODULES[command]}")
-    entries = set().union(*map(entries_of, packages_of("samtal", service)))
+    entries = set().union(*map(entries_of, packages_of_service(service)))
     installed = {entry.partition(".")[0] for entry in entries}
     imported = {module.partition(".")[0] for module in modules}
     assert imported - {*installed, *OUR_PACKAGES, *sys.stdlib_module_names} == set()
@@ -77,11 +97,9 @@ def test_extra_has_every_package_that_service_can_import(
 
 def test_command_names_what_installation_lacks(tmp_path: Path) -> None:
     metrics = LoneService.install("metrics", tmp_path)
-    # pip installs the files of every service, whichever extra it is given.
-    (tmp_path / "services/campaign").symlink_to(PROJECT / "services/campaign")
     remedies = {
-        "doctor": "pip install '.[operator]'",
-        "run metrics campaign": "pip install '.[campaign]'",
+        "doctor": "combined image",
+        "run metrics campaign": "lacks campaign",
         "migrate": "samtal migrate --service NAME",
     }
     for command, remedy in remedies.items():

@@ -6,6 +6,7 @@ The packages are links into the tests' own environment, so nothing is downloaded
 import shutil
 import subprocess
 import sysconfig
+import tomllib
 import venv
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -19,6 +20,26 @@ from packaging.utils import canonicalize_name
 from tests.support.process import PROJECT, TIMEOUT_SECONDS, ServiceProcess, environment
 
 SITE_PACKAGES = Path(sysconfig.get_path("purelib"))
+PYPROJECT = tomllib.loads((PROJECT / "pyproject.toml").read_text("utf-8"))
+
+
+def requirements_of_group(group: str) -> list[Requirement]:
+    """Return what a dependency group lists, and what the groups that it includes list."""
+    requirements = []
+    for entry in PYPROJECT["dependency-groups"][group]:
+        if isinstance(entry, str):
+            requirements.append(Requirement(entry))
+        else:
+            requirements += requirements_of_group(entry["include-group"])
+    return requirements
+
+
+def packages_of_service(service: str) -> set[str]:
+    """Return the packages in a service's own image."""
+    packages = {"samtal"}
+    for needed in requirements_of_group(service):
+        packages.update(*(packages_of(needed.name, extra) for extra in needed.extras or [""]))
+    return packages
 
 
 @cache
@@ -60,7 +81,7 @@ class LoneService:
         venv.create(folder / "venv", symlinks=True)
         [site_packages] = folder.glob("venv/lib/*/site-packages")
         # time-machine gives the process the tests' clock.
-        packages = packages_of("samtal", name) | packages_of("time-machine")
+        packages = packages_of_service(name) | packages_of("time-machine")
         for entry in set().union(*map(entries_of, packages)):
             (site_packages / entry).symlink_to(SITE_PACKAGES / entry)
         return cls(name, folder)

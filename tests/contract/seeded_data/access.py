@@ -180,6 +180,7 @@ def _webhook(_: SeededData) -> Body:
         "url": "https://atlas.invalid/hooks",
         "events": ["training.course_completed.v1"],
         "header": header,
+        "content_type": "application/cloudevents+json",
     }
 
 
@@ -211,7 +212,10 @@ EXAMPLES = {
     ),
     "access DELETE /connections/{name}/webhook": Example(path=_WEBHOOK, replay="differs"),
     "access POST /connections/{name}/webhook/replay": Example(
-        lambda _: {"source": "training", "after": 0}, path=_WEBHOOK, replay="harmless"
+        lambda _: {"source": "training", "after": 0},
+        path=_WEBHOOK,
+        samples={"since": "2026-05-01"},
+        replay="harmless",
     ),
     "access POST /connections/{name}/webhook/test": Example(
         lambda _: {}, path=_WEBHOOK, replay="harmless"

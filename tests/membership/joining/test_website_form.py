@@ -96,7 +96,7 @@ def test_applicant_cannot_tell_whether_number_is_in_use(
 def test_approval_stores_number_and_its_birth_date(session: Session, vault: Vault) -> None:
     form = WebsiteForm(session, vault, personal_number=NUMBER, birth_date=None)
     form.follow_link()
-    assert waiting_applicant(form).personal_number == NUMBER
+    assert waiting_applicant(form).known is None
 
     form.approve()
 

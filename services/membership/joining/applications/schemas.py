@@ -204,7 +204,6 @@ class Applicant:
     name: str
     email: str
     phone: str | None
-    personal_number: str | None
     known: KnownMember | None
     likely: list[LikelyMember]
 

@@ -60,7 +60,7 @@ function renderNameCell({ applicant }) {
     return html`<small class="detail">${link}: ${shared}</small>`;
   });
   const help = hasNumberInUse(applicant) && t("applications.same_number_help");
-  const details = [applicant?.personal_number, knownMemberLink, help].filter(Boolean);
+  const details = [knownMemberLink, help].filter(Boolean);
   return html`<b>${applicant?.name}</b>
     ${details.map((detail) => html`<small class="detail">${detail}</small>`)}${likelyMemberLinks}`;
 }

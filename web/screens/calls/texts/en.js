@@ -25,7 +25,7 @@ export default {
   "applications.same_address": "Same e-mail as somebody in the register",
   "applications.same_number": "Same personal number as somebody in the register",
   "applications.same_number_help":
-    "If it is the same person, first give that record this name and e-mail address. Otherwise, decline.",
+    "Anybody can type a number, so ask the person in the register. If they have applied, first give their record this name and e-mail address. Otherwise, decline.",
   "applications.sent": "Applied",
   "applications.waiting": "Waiting for approval",
 

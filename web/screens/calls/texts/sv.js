@@ -24,7 +24,7 @@ export default {
   "applications.same_address": "Samma e-post som någon i registret",
   "applications.same_number": "Samma personnummer som någon i registret",
   "applications.same_number_help":
-    "Är det samma person? Ändra då först till det här namnet och den här e-postadressen i registret. Avslå annars.",
+    "Vem som helst kan skriva ett nummer, så fråga personen i registret. Är ansökan hens, ändra först namn och e-post i registret. Avslå annars.",
   "applications.sent": "Ansökte",
   "applications.waiting": "Väntar på godkännande",
 

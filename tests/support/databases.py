@@ -2,6 +2,7 @@
 
 import shutil
 import tempfile
+from contextlib import closing
 from functools import cache
 from pathlib import Path
 
@@ -9,7 +10,8 @@ from sqlalchemy import Connection, Dialect, Engine, event
 from sqlalchemy.engine.interfaces import CompiledCacheType
 
 from infra.config import SERVICES
-from infra.database import Database, migrate, partitions
+from infra.database import Database, clock_leaps, migrate, partitions
+from tests.fixed_clock import START
 from tests.servers import PostgresServer
 
 SQLITE = "sqlite:///"
@@ -69,7 +71,7 @@ def _template(server: PostgresServer, service: str, partition_size: int) -> str:
     """
     name = f"empty_{service}_{partition_size}"
     server.create_databases([name])
-    _migrated(_url(server, name), service).close()
+    _make_template(_url(server, name), service)
     return name
 
 
@@ -81,8 +83,15 @@ def _url(server: PostgresServer, name: str) -> str:
 def _pattern(service: str) -> "tempfile.TemporaryDirectory[str]":
     """Return the temporary folder that holds the service's template SQLite database."""
     folder = tempfile.TemporaryDirectory(prefix="samtal-empty-")
-    _migrated(f"{SQLITE}{folder.name}/empty.db", service).close()
+    _make_template(f"{SQLITE}{folder.name}/empty.db", service)
     return folder
+
+
+def _make_template(url: str, service: str) -> None:
+    with closing(_migrated(url, service)) as database, database.transaction() as session:
+        # The test that first needs a template may have moved the clock. Every later test's
+        # jobs would then wait, as after a leap of the clock.
+        clock_leaps.trust(session, START)
 
 
 def _migrated(url: str, service: str) -> Database:

@@ -141,12 +141,6 @@ class ReportFilters(DaysQuery, UnitQuery):
 class ExportQuery(ReportFilters):
     voided: QueryBool = False
     """Export the voided reports instead of those that count."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class ConversationsQuery(ReportFilters, Paging):
-    voided: QueryBool | None = None
-    """Only voided reports if true, and only those that count if false."""
     logged_from: Annotated[date | None, IsoDate()] = None
     """Only reports that arrived on this day or later, whichever day they are about."""
     logged_to: Annotated[date | None, IsoDate()] = None
@@ -157,6 +151,12 @@ class ConversationsQuery(ReportFilters, Paging):
         if self.logged_from and self.logged_to and self.logged_to < self.logged_from:
             message = "The day is before `logged_from`. Use that day or a later one."
             raise ValidationError(message, "logged_to")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationsQuery(ReportFilters, Paging):
+    voided: QueryBool | None = None
+    """Only voided reports if true, and only those that count if false."""
 
 
 def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[str]:

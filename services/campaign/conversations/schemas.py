@@ -135,12 +135,6 @@ class ReportFilters(DaysQuery, UnitQuery):
     """Only reports in this campaign."""
     workplace: Annotated[str | None, ImpersonalText()] = None
     """Only reports from the workplace of this name."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class ExportQuery(ReportFilters):
-    voided: QueryBool = False
-    """Export the voided reports instead of those that count."""
     logged_from: Annotated[date | None, IsoDate()] = None
     """Only reports that arrived on this day or later, whichever day they are about."""
     logged_to: Annotated[date | None, IsoDate()] = None
@@ -151,6 +145,12 @@ class ExportQuery(ReportFilters):
         if self.logged_from and self.logged_to and self.logged_to < self.logged_from:
             message = "The day is before `logged_from`. Use that day or a later one."
             raise ValidationError(message, "logged_to")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ExportQuery(ReportFilters):
+    voided: QueryBool = False
+    """Export the voided reports instead of those that count."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -144,7 +144,8 @@ def test_files_follow_calendar_file_and_template_stays_plain(mail_harness: MailH
     entry = calendar_entry(activity(), "", PHRASES["sv"])
     content = Content({"title": "A", "text": "*b*"}, (entry,))
     composer = Composer(mail_harness.settings, "activity", template, files=files)
-    received = Received(*composer.compose(uuid4(), "asa@example.se", "token", content))
+    envelope = composer.compose(uuid4(), "asa@example.se", "token", content)
+    received = Received(envelope.sender, envelope.recipient, envelope.content)
     types = [attachment.get_content_type() for attachment in received.email.iter_attachments()]
     assert types == ["text/calendar", "application/pdf"]
     assert received.subject == "b"

@@ -15,4 +15,5 @@ def compose(
     mail_harness: MailHarness, kind: str, content: Content, template: Wording | None = None
 ):
     composer = Composer(mail_harness.settings, kind, template or BUILT_IN["sv"][kind])
-    return Received(*composer.compose(uuid4(), "asa@example.se", TOKEN, content))
+    envelope = composer.compose(uuid4(), "asa@example.se", TOKEN, content)
+    return Received(envelope.sender, envelope.recipient, envelope.content)

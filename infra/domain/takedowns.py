@@ -9,6 +9,8 @@ CHAIR_SCOPE = "membership:appoint"
 
 REMOVED: str = TEXTS["takedowns"]["removed"]
 
+REMOVED_TEXTS = frozenset(catalogue["takedowns"]["removed"] for catalogue in CATALOGUES.values())
+
 
 @dataclass(frozen=True, kw_only=True)
 class TakedownRequest:
@@ -19,7 +21,7 @@ class TakedownRequest:
 
 def is_removed(text: str | None) -> bool:
     """Return whether a text was taken down, perhaps while another language was the default."""
-    return any(text == catalogue["takedowns"]["removed"] for catalogue in CATALOGUES.values())
+    return text in REMOVED_TEXTS
 
 
 def check_not_removed(text: str | None) -> None:

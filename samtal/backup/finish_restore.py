@@ -18,7 +18,7 @@ from services.membership.member_details.member import Member
 EFFECTS = {
     "access": "Sessions and invitations are revoked.",
     "mail": "Waiting mail is dropped.",
-    "membership": "Waiting erasures are cancelled.",
+    "membership": "Waiting erasures begin their wait again.",
 }
 
 
@@ -29,7 +29,7 @@ def command(services: tuple[str, ...]) -> None:
 
     Name the services that were restored, or none for all, and run this before you start them. For
     access, it revokes all sessions and invitations. For mail, it drops the waiting mail, which may
-    already have been sent. For membership, it cancels the erasures that wait for their day, and
+    already have been sent. For membership, it lets the waiting erasures begin their wait again, and
     notes that the access log has a gap. In every service, it makes later changes outrank the lost
     ones. It is not needed after samtal restore, or after a failover.
     """
@@ -38,7 +38,7 @@ def command(services: tuple[str, ...]) -> None:
         with open_database(settings, service) as database, database.transaction() as session:
             mark_restored(session)
             if service == "membership":
-                cancel_waiting_erasures(session)
+                restart_erasure_waits(session)
         if service in EFFECTS:
             click.echo(EFFECTS[service])
     with open_database(settings, "membership") as database, database.transaction() as session:
@@ -59,7 +59,11 @@ def mark_restored(session: Session) -> str:
     return epoch
 
 
-def cancel_waiting_erasures(session: Session) -> None:
-    """Cancel the officers' requests, which may have been withdrawn, or have caused the restore."""
+def restart_erasure_waits(session: Session) -> int:
+    """Give the chairs the full time to cancel each waiting erasure, and return their number.
+
+    The request may have been withdrawn after the backup, or have been the reason for the restore.
+    """
     waiting = update(Member).where(Member.erasure_unit.is_not(None))
-    session.execute(waiting.values(erasure_unit=None))
+    restarted = waiting.values(departure_recorded_on=clock.today()).returning(Member.id)
+    return len(session.scalars(restarted).all())

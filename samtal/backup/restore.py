@@ -1,14 +1,14 @@
 """`samtal restore`: loads a backup into a stopped installation.
 
-The command backs up any present data, empties the databases, loads the backup, and repeats the
-erasures and revocations that the backup lacks (see `removals`). If that fails, it empties the
+The command backs up any present data, empties the databases, loads the backup, and repeats
+what has been taken away since the backup (see `removals`). If that fails, it empties the
 databases again, because half of a backup could expose people who have been erased.
 
 Two files in the data folder let the operator simply run the command again:
 
 - UNFINISHED_RESTORE exists while the databases may hold a part of the backup. It is left behind
   only if the process is killed, and the services then refuse to start.
-- `removals.FILE` has the removals of the replaced data. It stays until a restore has succeeded.
+- `saving.FILE` has the removals of the replaced data. It stays until a restore has succeeded.
 """
 
 import json
@@ -36,8 +36,6 @@ from samtal.backup import (
     last_backup,
     move,
     postgres,
-    removals,
-    repeat_removals,
     sqlite,
     subscribers,
     target,
@@ -45,6 +43,8 @@ from samtal.backup import (
 from samtal.backup.archive import Manifest
 from samtal.backup.catch_up import catch_up
 from samtal.backup.finish_restore import mark_restored
+from samtal.backup.removals import saving
+from samtal.backup.removals.repeating import repeat_removals
 from samtal.backup.take import REPLACED_FILE_NAME, save
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import Grant
@@ -53,7 +53,6 @@ from samtal.installation.command_log import record_command
 from samtal.installation.migrate import first_line, open_database
 from samtal.installation.preflight import UNFINISHED_RESTORE
 from services.access.connections.models import Connection
-from services.membership.member_details.access_log import AccessLogGap
 
 
 @click.command("restore")
@@ -61,7 +60,7 @@ from services.membership.member_details.access_log import AccessLogGap
 @click.option(
     "--replace",
     is_flag=True,
-    help="Back up and delete the present data, and repeat its erasures, opt-outs and resets.",
+    help="Back up and delete the present data, and repeat what was erased, ended or revoked in it.",
 )
 @click.option("--without-backup", is_flag=True, help="Do not back up the data that is replaced.")
 @click.option("--subscribers-only", is_flag=True, help="Restore only the broker's subscribers.")
@@ -93,7 +92,7 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
             has_data = target.check(settings, replace=replace)  # Refuses data without --replace.
             _announce(manifest, replaces_data=has_data)
             if has_data:
-                _save_present_data(settings, path, without_backup=without_backup)
+                _save_present_data(settings, path, manifest, without_backup=without_backup)
             report = _restore_or_clear(settings, manifest, file)
     except (OSError, sqlite3.Error, SQLAlchemyError) as error:
         reason = getattr(error, "strerror", None) or first_line(error)
@@ -110,13 +109,11 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
 def _print_outcome(settings: Config, manifest: Manifest, report: str) -> None:
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
     click.echo(report)
-    click.echo("Any erasure that was waiting for its day is cancelled: ask for it again.")
     if manifest.why_no_subscribers:
         click.echo(
             "This backup lacks the broker's users for other systems. If the broker has lost them, "
             "run samtal restore --subscribers-only with an earlier backup."
         )
-    click.echo("Repeat any later end of a role, change of address, takedown or revocation.")
     if len(settings.secrets.data_keys) > 1:
         click.echo("If the backup is older than your newest data key, run samtal rotate-keys now.")
 
@@ -162,7 +159,9 @@ def describe_age(age: timedelta) -> str:
     return "less than two minutes"
 
 
-def _save_present_data(settings: Config, backup: Path, *, without_backup: bool) -> None:
+def _save_present_data(
+    settings: Config, backup: Path, manifest: Manifest, *, without_backup: bool
+) -> None:
     """Back up the data that `backup` will replace, and save its removals."""
     # After a killed restore, the present data is only a part of a backup. Saving its removals
     # would overwrite the real ones, which the killed attempt saved.
@@ -170,7 +169,7 @@ def _save_present_data(settings: Config, backup: Path, *, without_backup: bool) 
         return
     if not without_backup:
         _back_up_present_data(settings, backup)
-    removals.save(settings)
+    saving.save(settings, datetime.fromisoformat(manifest.taken_at))
 
 
 def _back_up_present_data(settings: Config, backup: Path) -> None:
@@ -189,7 +188,7 @@ def _back_up_present_data(settings: Config, backup: Path) -> None:
 
 
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
-    """Restore a backup and report the erasures that were reapplied. A failure leaves no data."""
+    """Restore a backup and report the removals that were repeated. A failure leaves no data."""
     engine = sqlite if settings.embedded else postgres
     is_move_to_postgres = manifest.engine == "sqlite" and not settings.embedded
     load = move.load if is_move_to_postgres else engine.load
@@ -203,11 +202,9 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
             load(settings, service, file, zip_entry)
         for service in SERVICES:
             _migrate_restored(settings, service)
-        report = repeat_removals.reapply(settings, taken_at)
+        report = repeat_removals(settings, taken_at)
         last_backup.record(settings, taken_at)
         with open_database(settings, "membership") as database, database.transaction() as session:
-            # The record of who read whose details since the backup is lost, so note the gap.
-            session.add(AccessLogGap(starts_at=taken_at, ends_at=clock.now()))
             record_command(session, "restore_backup")
         if not settings.embedded:
             subscribers.delete_service_queues(ManagementApi(settings))
@@ -223,7 +220,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
         )
         raise
     marker.unlink()
-    (settings.home / removals.FILE).unlink(missing_ok=True)
+    (settings.home / saving.FILE).unlink(missing_ok=True)
     return report
 
 

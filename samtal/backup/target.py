@@ -26,7 +26,7 @@ def check(settings: Config, *, replace: bool) -> bool:
     if used and not replace:
         raise click.ClickException(
             f"The database of {used[0]} has data: add --replace, which deletes the present data, "
-            "and repeats its erasures, opt-outs and resets."
+            "and repeats what was erased, ended or revoked in it."
         )
     if settings.is_demo and not settings.embedded:
         raise click.ClickException(

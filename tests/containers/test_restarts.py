@@ -58,18 +58,33 @@ def test_lost_key_file_is_put_back_unchanged(stack: Stack) -> None:
     assert file.read_text("utf-8") == text
 
 
-def test_backup_replaces_later_data(stack: Stack, caller: Caller) -> None:
+def test_backup_replaces_later_data_but_gives_no_role_back(stack: Stack, caller: Caller) -> None:
+    def post(path: str, body: object) -> str:
+        response = caller.post(f"/membership{path}", body)
+        assert response.ok, response.text
+        return str(response.json()["id"])
+
+    member = {"unit": BRANCH, "source": "digital", "joined_on": DAY}
+    registrar_id = post("/members", member | {"name": "Petra Ek"})
+    expelled_id = post("/members", member | {"name": "Bo Berg"})
+    role = {"member_id": registrar_id, "unit": BRANCH, "role": "registrar", "started_on": DAY}
+    role_id = post("/roles", role)
     total = caller.counted() + 7
     caller.log(report(7))
     stack.samtal("backup", "backups/night.backup")
     caller.log(report(5))
+    post(f"/roles/{role_id}/end", {"ended_on": DAY})
+    post(f"/members/{expelled_id}/leave", {"left_on": DAY, "reason": "exclusion"})
     stack.compose("down")
     stack.up("postgres", "rabbitmq")
     output = stack.samtal("restore", "--replace", "backups/night.backup")
-    assert "People erased again: 0." in output
+    assert "  memberships ended: 1\n  roles ended: 1\n" in output
     assert "The restore is complete" in output
     stack.up()
     caller.await_count(total)
+    [held_role] = caller.get(f"/membership/roles?unit=SE&member_id={registrar_id}").json()["items"]
+    assert held_role["ended_on"] == DAY
+    assert caller.get(f"/membership/members/{expelled_id}").json()["status"] == "left"
 
 
 def test_new_machine_is_restored_from_backup_and_key_file(stack: Stack, caller: Caller) -> None:

@@ -106,7 +106,7 @@ def test_stolen_keys_stop_working_and_nothing_is_lost(tmp_path: Path) -> None:
         assert request_id in read_saved_logs(stack)
         assert thief.find_ways_in() == set()
         request_id = check_data(stack, member_id, 1)
-        assert "A restore has removed" in stack.samtal("affected-people", "test", "people.csv")
+        assert "A restore has removed" not in stack.samtal("affected-people", "test", "people.csv")
 
         assert is_well(stack.run("scripts/upgrade", "--rollback"))
         assert request_id in read_saved_logs(stack)

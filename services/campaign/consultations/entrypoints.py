@@ -15,7 +15,7 @@ from infra.core.errors import Forbidden, NotFound, recheck_after_pending_events
 from infra.database import UNCHANGED, Created
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
+from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest, is_removed
 from infra.programme.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.service import Service, http, internal_rpc, timer
@@ -38,7 +38,8 @@ from services.campaign.consultations.results import (
 )
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.known_members import signed_in_member
-from services.campaign.proposals.upkeep import release_proposals, take_down_statements
+from services.campaign.proposals import takedown
+from services.campaign.proposals.upkeep import release_proposals
 
 
 def check_consultation_visible(caller: Caller, tree: Tree, consultation: Consultation) -> None:
@@ -244,10 +245,7 @@ class ConsultationEntrypoints(Service):
 
         `part` is `question`, `board_answer`, a statement's id, or `all`, which also ends it.
         """
-        statements = use_cases.take_down_texts(consultation, body.part)
-        take_down_statements(session, consultation.unit, statements)
-        if body.part == "all":
-            self._end_after_takedown(session, tree, consultation)
+        takedown.take_down_consultation(session, tree, self.data_cipher(), consultation, body.part)
         return describe_consultation(tree, consultation)
 
     @http("GET", "/board-answers/latest", "campaign:report")
@@ -352,17 +350,6 @@ class ConsultationEntrypoints(Service):
             # A transaction that found no work must not keep an idle service's jobs polling often.
             session.info[UNCHANGED] = not was_due
         return was_due
-
-    def _end_after_takedown(self, session: Session, tree: Tree, consultation: Consultation) -> None:
-        """Close an open consultation, which keeps its result, or withdraw one that never opened.
-
-        If the closing time has passed, no answers are accepted, and the job counts the ballots.
-        """
-        if consultation.status == "open":
-            close_early(session, tree, self.data_cipher(), consultation)
-        elif consultation.status in ("draft", "planned", "withdrawn"):
-            use_cases.withdraw_consultation(session, consultation, REMOVED)
-            release_proposals(session, consultation)
 
     def _answer(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID

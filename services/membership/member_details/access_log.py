@@ -78,7 +78,7 @@ class Access(ActorMixin, Base):
 
 
 class AccessLogGap(Base):
-    """The period between a backup and its restore, whose entries the access log has lost."""
+    """A period whose entries a restore has lost. A restore that lost none adds an empty period."""
 
     __tablename__ = "access_log_gap"
 

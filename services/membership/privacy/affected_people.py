@@ -152,7 +152,9 @@ def find_gaps(
     """
     rows = session.scalars(select(AccessLogGap).order_by(AccessLogGap.ends_at)).all()
     gaps: list[tuple[datetime | None, datetime]] = [
-        (row.starts_at, row.ends_at) for row in rows if clock.day_of(row.starts_at) <= last_day
+        (row.starts_at, row.ends_at)
+        for row in rows
+        if row.starts_at < row.ends_at and clock.day_of(row.starts_at) <= last_day
     ]
     # Every kind of restore notes its time in `FeedHead`, but only the restore of a backup file then
     # adds an `AccessLogGap`. If no such row is as recent, it was a point-in-time recovery.

@@ -39,12 +39,14 @@ from services.membership.member_details.request_details import check_personal_da
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
+from services.membership.register.address_models import SignInChange
 from services.membership.register.addresses import (
     EmailCause,
     address_of,
     check_and_record_change,
     record_change_without_notice,
     record_unsharing,
+    store_change,
 )
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.merging.payments import store_lowered_fee, store_own_payments
@@ -103,6 +105,24 @@ def update_own_member(session: Session, member: Member, changes: MemberPatch, va
     member.check_no_code_name()
     with note_update(session, vault, member), revertible_edit(session, vault, member):
         _update(session, member, changes, vault, "edit", visible_unit=member.unit)
+
+
+def repeat_sign_in_changes(
+    session: Session,
+    vault: Vault,
+    member: Member,
+    details: PersonalData,
+    changes: list[SignInChange],
+) -> None:
+    """Give a member the `details` from changes that a restore has lost, under their own authors."""
+    stored = vault.decrypt(member.personal)
+    personal = stored | details
+    with note_update(session, vault, member):
+        _store_personal(session, vault, member, stored, personal, visible_unit=None)
+    if address_of(stored) != address_of(personal):
+        record_unsharing(session, vault, member, address_of(stored))
+    for change in changes:
+        store_change(session, member, change)
 
 
 def _update(

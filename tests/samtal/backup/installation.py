@@ -3,18 +3,22 @@
 import shutil
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 from threading import Event
 from typing import Any
 from uuid import uuid4
 
+from sqlalchemy.orm import Session
+
 from infra.config import SERVICES
+from infra.database import Database
 from infra.security.encryption import Cipher
 from tests.conftest import System
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server, process
+from tests.support.databases import copy_empty_file
 
 BRANCH = "1280"
 YEAR = 2025
@@ -44,6 +48,21 @@ class Installation:
 
     def destroy_folder(self) -> None:
         shutil.rmtree(self.home)
+
+
+def empty_installation(home: Path) -> Installation:
+    """Return an embedded installation whose databases have only their tables."""
+    home.mkdir()
+    for service in SERVICES:
+        copy_empty_file(service, home / f"{service}.db")
+    return Installation(home, {})
+
+
+@contextmanager
+def transaction(samtal: Installation, service: str) -> Iterator[Session]:
+    database = Database(f"sqlite:///{samtal.home}/{service}.db", service)
+    with closing(database), database.transaction() as session:
+        yield session
 
 
 def report(system: System) -> str:

@@ -1,7 +1,5 @@
-"""A restore repeats the erasures and resets of the data that it replaces."""
+"""How a restore repeats removals when it fails, is repeated or undone, or finds damaged data."""
 
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
 from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
@@ -9,17 +7,18 @@ from unittest.mock import patch
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select, text
+from sqlalchemy import select, text, update
 from sqlalchemy.orm import Session
 
 from infra.config import SERVICES
 from infra.config.secrets import TOKEN_FILE
-from infra.database import Database
 from infra.domain.pictures import Owner, Picture, delete_picture, store_picture
 from infra.events.feed_table import FeedHead
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
+from infra.validation.schema import not_none
 from samtal.backup import restore
+from samtal.installation.preflight import UNFINISHED_RESTORE
 from services.access.connections.models import Connection
 from services.access.links.canvasses import CanvassLink
 from services.access.members.owners import sync_suspensions
@@ -29,33 +28,40 @@ from services.mail.preferences.preferences import Choice, MergedPerson, save_pre
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
-from services.membership.member_details.access_log import log_access
+from services.membership.member_details.access_log import Access, log_access
 from services.membership.member_details.contact_flags import OptOut, find_opted_out, record_opt_outs
 from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.privacy.affected_people import find_gaps
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.admissions import approve
+from services.membership.register.departure_undo import void_departure
 from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.erasure_wait import planned_erasure_day
 from services.membership.register.merging.merges import merge_members
 from services.membership.register.new_memberships import join
+from services.membership.register.unions.union_contacts import UnionConsent, set_union_consent
+from services.membership.roles.endings import end_role
+from services.membership.roles.held_roles import start_role
+from services.membership.roles.models import HeldRole
+from tests.membership.factories.held_roles import role_request
 from tests.membership.factories.members import apply_units, join_request
 from tests.membership.factories.officers import acting_as
-from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
+from tests.samtal.backup.installation import (
+    BRANCH,
+    CIPHER,
+    Installation,
+    empty_installation,
+    transaction,
+)
 from tests.support.databases import copy_empty_file
 
 VAULT = Vault(CIPHER, BlindIndex(b"a key for tests"))
 STAYS, ERASED, DUPLICATE, RESET = (uuid4() for _ in range(4))
-
-
-@contextmanager
-def transaction(samtal: Installation, service: str) -> Iterator[Session]:
-    database = Database(f"sqlite:///{samtal.home}/{service}.db", service)
-    with closing(database), database.transaction() as session:
-        yield session
 
 
 def add_passkey(session: Session, member_id: UUID) -> None:
@@ -68,10 +74,7 @@ def add_passkey(session: Session, member_id: UUID) -> None:
 def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
     """An installation with an erasure and a reset that its backup `night` lacks."""
     monkeypatch.setattr(restore, "_catch_up", lambda _: None)
-    samtal = Installation(tmp_path / "var", {})
-    samtal.home.mkdir()
-    for service in SERVICES:
-        copy_empty_file(service, samtal.home / f"{service}.db")
+    samtal = empty_installation(tmp_path / "var")
     with transaction(samtal, "membership") as session:
         apply_units(session)
         for member_id in (STAYS, ERASED, DUPLICATE):
@@ -103,7 +106,9 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
     with patch.object(restore, "mark_restored", side_effect=OSError):
         samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
     output = samtal.samtal("restore", "--replace", tmp_path / "night")
-    assert "People erased again: 2. Passkeys and links ended again: 2." in output
+    assert "  people erased: 2\n" in output
+    assert "  canvass links ended: 1\n" in output
+    assert "  passkeys removed: 1\n" in output
     assert "missing" not in output
     with transaction(samtal, "membership") as session:
         assert [member.id for member in session.scalars(select(Member)) if member.personal] == [
@@ -127,13 +132,34 @@ def test_failed_restore_says_that_the_data_is_gone(samtal: Installation, tmp_pat
     assert "The databases are now empty." in output
 
 
-@pytest.mark.parametrize("how", ["into an empty folder", "replacing", "with other tools"])
-def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, how: str) -> None:
+def request_erasure(samtal: Installation, member_id: UUID) -> None:
+    """Record a departure and a request to erase, as if that was done ten days ago."""
     with acting_as(uuid4(), "SE", "registrar"), transaction(samtal, "membership") as session:
-        member = session.get_one(Member, STAYS)
+        member = session.get_one(Member, member_id)
         end_membership(session, member, DepartureRequest(left_on=clock.today(), reason="death"))
         erase_member(session, VAULT, member, allow_all_units)
-        assert member.erasure_unit == "SE"
+        member.departure_recorded_on = clock.today() - timedelta(days=10)
+
+
+def erasure_day(samtal: Installation, member_id: UUID) -> date | None:
+    with transaction(samtal, "membership") as session:
+        return planned_erasure_day(session, session.get_one(Member, member_id))
+
+
+def void_departure_of(samtal: Installation, member_id: UUID) -> None:
+    with transaction(samtal, "membership") as session:
+        member = session.get_one(Member, member_id)
+        left_on = not_none(member.left_on)
+        void_departure(session, lock_tree(session), member, left_on, require_access=lambda _: None)
+
+
+@pytest.mark.parametrize(
+    "how", ["into an empty folder", "replacing", "from before the request", "with other tools"]
+)
+def test_waiting_erasure_begins_its_wait_again(
+    samtal: Installation, tmp_path: Path, how: str
+) -> None:
+    request_erasure(samtal, STAYS)
     if how == "with other tools":
         output = samtal.samtal("finish-restore", "access")
         assert "Sessions" in output
@@ -141,18 +167,127 @@ def test_restore_cancels_waiting_erasures(samtal: Installation, tmp_path: Path, 
         for service in ("access", "mail"):
             with transaction(samtal, service) as session:
                 assert bool(session.scalar(select(FeedHead.restored_at))) == (service == "access")
-        with transaction(samtal, "membership") as session:
-            assert session.get_one(Member, STAYS).erasure_unit == "SE"
+        assert erasure_day(samtal, STAYS) == clock.today() + timedelta(days=4)
         samtal.samtal("finish-restore")
     else:
         samtal.samtal("backup", tmp_path / "noon")
         if how == "into an empty folder":
             samtal.destroy_folder()
-        assert "ask for it again" in samtal.samtal("restore", "--replace", tmp_path / "noon")
+        backup = "night" if how == "from before the request" else "noon"
+        output = samtal.samtal("restore", "--replace", tmp_path / backup)
+        assert "Erasures whose wait begins again today: 1." in output
+    assert erasure_day(samtal, STAYS) == clock.today() + timedelta(days=14)
+
+
+def test_withdrawn_request_erases_nobody(samtal: Installation, tmp_path: Path) -> None:
+    request_erasure(samtal, STAYS)
+    samtal.samtal("backup", tmp_path / "noon")
+    void_departure_of(samtal, STAYS)
+    for _ in range(2):
+        samtal.samtal("restore", "--replace", "--without-backup", tmp_path / "noon")
+        assert erasure_day(samtal, STAYS) is None
+
+
+def test_undoing_a_restore_repeats_no_end_that_was_taken_back(
+    samtal: Installation, tmp_path: Path
+) -> None:
     with transaction(samtal, "membership") as session:
-        member = session.get_one(Member, STAYS)
-        assert member.status == "left"
-        assert member.erasure_unit is None
+        role_id = start_role(session, lock_tree(session), role_request(STAYS)).value.id
+    request_erasure(samtal, STAYS)
+    samtal.samtal("backup", tmp_path / "noon")
+    void_departure_of(samtal, STAYS)
+    with transaction(samtal, "membership") as session:
+        set_union_consent(session, session.get_one(Member, STAYS), agreed=True)
+    samtal.samtal("restore", "--replace", tmp_path / "noon")
+    samtal.samtal("backup", tmp_path / "next night")
+    [replaced] = tmp_path.glob("replaced-*.backup")
+
+    samtal.samtal("restore", "--replace", replaced)
+
+    with transaction(samtal, "membership") as session:
+        assert session.get_one(Member, STAYS).status == "member"
+        assert session.get_one(HeldRole, role_id).ended_on is None
+        assert session.get(UnionConsent, STAYS) is not None
+
+
+def test_going_further_back_repeats_the_removals_again(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    with transaction(samtal, "membership") as session:
+        role_id = start_role(session, lock_tree(session), role_request(STAYS)).value.id
+        set_union_consent(session, session.get_one(Member, STAYS), agreed=True)
+    samtal.samtal("backup", tmp_path / "morning")
+    samtal.samtal("backup", tmp_path / "noon")
+    with transaction(samtal, "membership") as session:
+        end_role(session, session.get_one(HeldRole, role_id), clock.today())
+        set_union_consent(session, session.get_one(Member, STAYS), agreed=False)
+        log_access(session, who="fees", members=[STAYS], purpose="Fees", what="read")
+
+    for backup in ("noon", "morning"):
+        samtal.samtal("restore", "--replace", tmp_path / backup)
+
+    with transaction(samtal, "membership") as session:
+        assert session.get_one(HeldRole, role_id).ended_on == clock.today()
+        assert session.get(UnionConsent, STAYS) is None
+        assert len(session.scalars(select(Access).filter_by(who="fees")).all()) == 1
+
+
+@pytest.mark.parametrize("how", ["killed", "failed, and then started empty"])
+def test_interrupted_restore_repeats_each_removal_once(
+    samtal: Installation, tmp_path: Path, how: str
+) -> None:
+    with transaction(samtal, "membership") as session:
+        role_id = start_role(session, lock_tree(session), role_request(STAYS)).value.id
+    samtal.samtal("backup", tmp_path / "noon")
+    with transaction(samtal, "membership") as session:
+        end_role(session, session.get_one(HeldRole, role_id), clock.today())
+        log_access(session, who="fees", members=[STAYS], purpose="Fees", what="read")
+    command = ("restore", "--replace", tmp_path / "noon")
+    with patch.object(restore, "record_command", side_effect=OSError):
+        samtal.samtal(*command, ok=False)
+    for service in SERVICES:
+        copy_empty_file(service, samtal.home / f"{service}.db")
+    with transaction(samtal, "membership") as session:
+        apply_units(session)
+        if how != "killed":
+            session.execute(update(FeedHead).values(created_at=clock.now()))
+    if how == "killed":
+        (samtal.home / UNFINISHED_RESTORE).touch()
+
+    output = samtal.samtal(*command)
+
+    assert "  roles ended: 1\n" in output
+    with transaction(samtal, "membership") as session:
+        ends = select(OutboxRow.id).where(OutboxRow.name.contains("role_ended"))
+        assert len(session.scalars(ends).all()) == 1
+        assert len(session.scalars(select(Access).filter_by(who="fees")).all()) == 1
+
+
+def test_removals_saved_by_format_2_are_repeated(samtal: Installation, tmp_path: Path) -> None:
+    with patch.object(restore, "mark_restored", side_effect=OSError):
+        samtal.samtal("restore", "--replace", tmp_path / "night", ok=False)
+    file = samtal.home / "removals"
+    saved: Any = CIPHER.decrypt(file.read_bytes().splitlines()[0])
+    kinds = saved.pop("kinds")
+    del saved["log_gaps"]
+    file.write_bytes(
+        CIPHER.encrypt(saved | kinds["erasures"] | {"valid_keys": kinds["valid_keys"]})
+    )
+    output = samtal.samtal("restore", tmp_path / "night")
+    assert "  people erased: 2\n  passkeys removed: 1\n" in output
+    assert "  roles ended\n" in output
+
+
+def test_restore_says_when_the_party_is_left_without_a_leader(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    with transaction(samtal, "membership") as session:
+        request = role_request(STAYS, role="chair", unit="SE")
+        start_role(session, lock_tree(session), request)
+    samtal.samtal("backup", tmp_path / "noon")
+    with transaction(samtal, "membership") as session:
+        end_role(session, session.get_one(HeldRole, request.id), clock.today())
+    assert "run samtal setup" in samtal.samtal("restore", "--replace", tmp_path / "noon")
 
 
 @pytest.mark.parametrize("service", ["membership", "campaign"])
@@ -176,17 +311,20 @@ def test_removed_and_replaced_pictures_stay_away(
 def test_unreadable_pictures_do_not_stop_a_restore(samtal: Installation, tmp_path: Path) -> None:
     with transaction(samtal, "campaign") as session:
         session.execute(text("DROP TABLE picture"))
-    assert "pictures may be back" in samtal.samtal("restore", "--replace", tmp_path / "night")
+    output = samtal.samtal("restore", "--replace", tmp_path / "night")
+    assert "was damaged. Ask the chairs to repeat them:\n  pictures removed\n" in output
 
 
 def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:
-    since = f"Erasures, opt-outs and resets from {clock.today()} on"
+    since = f"These decisions from {clock.today()} on"
     later = uuid4()
     with transaction(samtal, "access") as session:
         add_passkey(session, later)
     samtal.samtal("backup", tmp_path / "later")
     samtal.destroy_folder()
-    assert f"{since} are missing" in samtal.samtal("restore", tmp_path / "night")
+    output = samtal.samtal("restore", tmp_path / "night")
+    assert f"{since} may be missing" in output
+    assert "  roles ended\n" in output
     assert f"{since} may be missing" in samtal.samtal("restore", "--replace", tmp_path / "later")
     with transaction(samtal, "access") as session:
         assert set(session.scalars(select(Passkey.member_id))) == {STAYS, later}
@@ -230,19 +368,48 @@ def test_revoked_systems_stay_revoked_and_changed_ones_are_suspended(
 
 
 @pytest.mark.slow
-def test_removed_readings_are_named_and_saved(samtal: Installation, tmp_path: Path) -> None:
+def test_access_log_is_whole_after_a_restore(samtal: Installation, tmp_path: Path) -> None:
     with transaction(samtal, "membership") as session:
-        log_access(session, who="fees", members=[STAYS], purpose="Fees", what="read")
-    samtal.samtal("restore", "--replace", tmp_path / "night")
-    command = ("affected-people", "fees", tmp_path / "people.csv")
-    assert samtal.samtal(*command, ok=False).count("A restore has removed the readings from") == 1
-    assert "A restore" not in samtal.samtal(*command, "--until", "2020-01-01", ok=False)
-    [replaced] = tmp_path.glob("replaced-*.backup")
-    samtal.samtal("restore", "--replace", replaced)
-    samtal.samtal("finish-restore")
-    output = samtal.samtal(*command)
+        log_access(session, who="fees", members=[STAYS], purpose="Before", what="read")
+    samtal.samtal("backup", tmp_path / "noon")
+    with transaction(samtal, "membership") as session:
+        log_access(session, who="fees", members=[STAYS], purpose="After", what="read")
+
+    output = samtal.samtal("restore", "--replace", tmp_path / "noon")
+
+    assert "  readings in the access log: 1\n" in output
+    with transaction(samtal, "membership") as session:
+        purposes = session.scalars(select(Access.purpose).filter_by(who="fees").order_by(Access.id))
+        assert purposes.all() == ["Before", "After"]
+    output = samtal.samtal("affected-people", "fees", tmp_path / "people.csv")
     assert "people.csv: 1." in output
-    assert "from the time of its backup" in output
+    assert "A restore" not in output
+
+
+@pytest.mark.slow
+def test_readings_that_were_not_there_to_copy_are_named(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    samtal.destroy_folder()
+    command = ("affected-people", "fees", tmp_path / "people.csv")
+    for _ in range(2):  # The second restore replaces data that has the gap.
+        samtal.samtal("restore", "--replace", tmp_path / "night")
+        output = samtal.samtal(*command, ok=False)
+        assert output.count("A restore has removed the readings from") == 1
+    assert "A restore" not in samtal.samtal(*command, "--until", "2020-01-01", ok=False)
+    samtal.samtal("finish-restore")
+    assert "from the time of its backup" in samtal.samtal(*command, ok=False)
+
+
+def test_reading_that_a_failed_restore_did_not_save_is_named(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    samtal.samtal("backup", tmp_path / "noon")
+    with patch.object(restore, "mark_restored", side_effect=OSError):
+        samtal.samtal("restore", "--replace", tmp_path / "noon", ok=False)
+    samtal.samtal("restore", tmp_path / "night")
+    with transaction(samtal, "membership") as session:
+        assert len(find_gaps(session, date.min, date.max)) == 1
 
 
 def test_operator_can_go_on_if_present_data_cannot_be_saved(
@@ -251,7 +418,7 @@ def test_operator_can_go_on_if_present_data_cannot_be_saved(
     (samtal.home / "metrics.db").unlink()
     command = ("restore", "--replace", tmp_path / "night")
     assert "add --without-backup" in samtal.samtal(*command, ok=False)
-    assert "People erased again: 2." in samtal.samtal(*command, "--without-backup")
+    assert "people erased: 2" in samtal.samtal(*command, "--without-backup")
 
 
 @pytest.mark.slow
@@ -328,4 +495,5 @@ def test_opt_outs_are_repeated_unless_erased(
 def test_unreadable_choices_are_reported(samtal: Installation, tmp_path: Path) -> None:
     with transaction(samtal, "mail") as session:
         session.execute(text("DROP TABLE choice"))
-    assert "may get mail again" in samtal.samtal("restore", "--replace", tmp_path / "night")
+    output = samtal.samtal("restore", "--replace", tmp_path / "night")
+    assert "was damaged. Ask the chairs to repeat them:\n  mail or calls turned off\n" in output

@@ -122,7 +122,7 @@ def test_embedded_backup_under_load_restores_everything(
         eventually(lambda: len(smtp.received()) == 3, "the mail leaves after the backup")
     samtal.destroy_folder()
     output = samtal.samtal("restore", path)
-    assert "on are missing" in output
+    assert "on may be missing" in output
     assert "The restore is complete" in output
     # If the backup was taken during a call to the webhook, it holds that call's lease, which would
     # delay the next event by up to 50 seconds. Set the services' clock past the lease instead.
@@ -225,7 +225,7 @@ def test_real_backup_under_load_restores_everything(
     assert "without /api" in samtal.samtal("restore", "--replace", path, ok=False, **wrong_api)
     check_failed_restore_leaves_nothing(samtal, databases, path)
     output = samtal.samtal("restore", path)
-    assert "People erased again: 1." in output, output
+    assert "people erased: 1" in output, output
     with samtal.running() as system:
         assert "ok      subscriber archive" in samtal.samtal("doctor", "--all", ok=None)
         check(system)

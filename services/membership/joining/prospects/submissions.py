@@ -76,7 +76,11 @@ def withdraw_interest(session: Session, vault: Vault, token: str) -> None:
 
     The submission is already gone if the person has joined the party.
     """
-    submission = session.get(InterestSubmission, digest(token))
+    withdraw_submission(session, vault, digest(token))
+
+
+def withdraw_submission(session: Session, vault: Vault, token_digest: bytes) -> None:
+    submission = session.get(InterestSubmission, token_digest)
     if submission is None:
         return
     prospect = get_row(session, Prospect, submission.prospect_id, lock=True)

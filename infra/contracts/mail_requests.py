@@ -29,7 +29,7 @@ class MailRequest:
 RecordType = Literal[
     "application", "signature", "address_request", "address_change", "membership_notice"
 ]
-MembershipChange = Literal["ended", "lapsed", "restored", "moved", "corrected"]
+MembershipChange = Literal["ended", "lapsed", "restored", "moved"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,6 +64,8 @@ class RecordMail:
     outcome: Annotated[str | None, Text(max_length=5000)] = None
     path: str | None = None
     change: MembershipChange | None = None
+    is_corrected: bool = False
+    """In place of a `change`: a correction may have cost the member their vote."""
     changed_at: datetime | None = None
     left_on: date | None = None
     contacts: Annotated[str | None, Text(max_length=2000)] = None

@@ -138,4 +138,5 @@ def read_membership_change(reader: ContentReader, message: Message, mail: Record
     }
     # The template has a flag for each kind of change, and one of them is true.
     flags = {change: change == mail.change for change in get_args(MembershipChange)}
+    flags["corrected"] = mail.is_corrected
     return Content(values, flags=flags)

@@ -1,7 +1,7 @@
 """The tables for changes that affect who can sign in as a member, and for the mailed notices."""
 
 from datetime import date, datetime
-from typing import TypedDict
+from typing import Literal, TypedDict
 from uuid import UUID, uuid4
 
 from sqlalchemy import ForeignKey, LargeBinary, String, Text
@@ -40,6 +40,9 @@ class SignInChange(Base):
     former: Mapped[bytes | None] = mapped_column(LargeBinary)
 
 
+NoticeChange = MembershipChange | Literal["corrected"]
+
+
 class MembershipNotice(Base):
     """A mail that tells a member that their membership was ended, moved, restored or corrected.
 
@@ -52,7 +55,7 @@ class MembershipNotice(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
     member_id: Mapped[UUID] = mapped_column(index=True)
     at: Mapped[datetime] = mapped_column(UtcDateTime)
-    change: Mapped[MembershipChange] = mapped_column(String(20))
+    change: Mapped[NoticeChange] = mapped_column(String(20))
     from_unit: Mapped[str] = mapped_column(String(64))
     unit: Mapped[str] = mapped_column(String(64))
     left_on: Mapped[date | None]

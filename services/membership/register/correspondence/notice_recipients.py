@@ -90,7 +90,8 @@ def read_notice(
     )
     return RecordMail(
         recipient=recipient,
-        change=notice.change,
+        change=None if notice.change == "corrected" else notice.change,
+        is_corrected=notice.change == "corrected",
         changed_at=notice.at,
         left_on=notice.left_on,
         contacts=contacts_of(notice.from_unit),

@@ -48,6 +48,7 @@ REQUIRED_ON_RABBITMQ = (
     "tests/e2e/test_bad_night.py",
     "tests/e2e/test_frameworks.py",
     "tests/e2e/test_independent_core.py",
+    "tests/e2e/test_on_call.py",
     "tests/e2e/test_permissions.py",
     "tests/e2e/test_services_alone.py",
     "tests/e2e/test_smoke.py",

@@ -1,15 +1,12 @@
 """What a restore repeats reaches the running services once, and a wrong import is undone."""
 
-from contextlib import closing
 from pathlib import Path
 from uuid import uuid4
 
 import pytest
 import requests
 
-from infra.database import Database
 from infra.localisation import clock
-from services.access.roles.holders import holder_ids
 from tests.conftest import System
 from tests.samtal.backup.installation import BRANCH, YEAR, Installation, get
 from tests.servers import PostgresServer
@@ -70,9 +67,8 @@ def test_decisions_are_repeated_and_the_import_is_undone(
 
     assert "  memberships ended: 1\n  roles ended: 1\n" in output
     assert "because an import did it:\n  memberships ended: 1\n" in output
-    access = Database(databases.url("backup_access"), "access")
-    with closing(access), access.read_only() as session:
-        assert holder_ids(session, ["registrar"], BRANCH) == []
+    known_ends = databases.execute("SELECT ended_on FROM known_role", database="backup_access")
+    assert known_ends.split() == [today]
     with samtal.running() as system:
         assert get(system, "membership", f"/members/{expelled}")["status"] == "left"
         assert get(system, "membership", f"/members/{imported}")["status"] == "member"

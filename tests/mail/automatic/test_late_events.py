@@ -69,7 +69,7 @@ def test_late_notice_to_a_member_is_sent(
     chair = mail_harness.person()
     history = History(clock.now())
     history.add("mail_requested", kind="list_exported", to_ids=[chair.person_id])
-    travel(days=40)
+    travel(days=20)
 
     repair(mail_harness, history)
     mail_harness.send()
@@ -82,7 +82,7 @@ def test_late_notice_whose_record_is_gone_is_counted(
 ) -> None:
     history = History(clock.now())
     history.add("mail_requested", kind="membership_changed", to_ids=[uuid4()])
-    travel(days=40)
+    travel(days=20)
 
     repair(mail_harness, history)
     mail_harness.send()

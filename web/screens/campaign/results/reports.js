@@ -13,7 +13,8 @@ import { createReportList } from "./report_list.js";
 export default function reports({ unit }) {
   const renderList = createReportList(unit.code);
   const query = { unit: unit.code };
-  const save = () => runMutation(() => download("/campaign/conversations.xlsx", { query }, `${t("reports.title")}.xlsx`));
+  const save = () =>
+    runMutation(() => download("/campaign/conversations.xlsx", { query }, `${t("reports.title")}.xlsx`));
   return () => {
     const menuItems = [button(t("reports.export"), save, { icon: "download" })];
     const heading = {

@@ -24,7 +24,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     """A clone that has never run, with a remote to fetch from and the guide's example of a file."""
     with Stack.cloned(tmp_path_factory.mktemp("guide")) as stack:
         stack.add_remote()
-        [register] = re.findall(r"```csv\n([^`]*)", (FOLDER / "import.md").read_text("utf-8"))
+        register, *_ = re.findall(r"```csv\n([^`]*)", (FOLDER / "import.md").read_text("utf-8"))
         (stack.folder / "register.csv").write_text(register, "utf-8")
         yield stack
 

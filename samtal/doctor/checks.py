@@ -23,6 +23,7 @@ from samtal.doctor import (
     key_location,
     lost_events,
     mail,
+    management,
     programme,
     proxy,
     services,
@@ -76,7 +77,8 @@ class DoctorRun:
 
         # Later failures don't count as essential, so the detailed checks still run. They may find
         # the cause of an outage that a service reports here, such as an unreachable mail server.
-        findings += services.outage_findings(self.client, self.running)
+        outages = list(services.outage_findings(self.client, self.running))
+        findings += [*outages, *self._explain_rejected_events(outages)]
         if may_use_database and "membership" in self.running:
             findings.append(last_backup.finding(settings))
             if is_compose():
@@ -139,6 +141,14 @@ class DoctorRun:
         if database_connection.ok and broker_connection.ok:
             return first_start.finding(self.settings)
         return None
+
+    def _explain_rejected_events(self, outages: Sequence[Finding]) -> list[Finding]:
+        """Find why the broker rejects events, if another fault holds back the detailed checks."""
+        is_rejecting = any(outage.summary == "publishing outage" for outage in outages)
+        are_details_skipped = not (self.essentials_work or self.everything)
+        if is_rejecting and are_details_skipped and self.settings.broker_api:
+            return assign_part("broker", management.rejection_findings(self.settings))
+        return []
 
     def _check_database(self, connection: Finding) -> list[Finding]:
         """Check the schemas if the connection works, and then the data key if they are current."""

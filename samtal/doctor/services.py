@@ -18,6 +18,7 @@ RECENT = timedelta(hours=1)
 MAX_DEAD_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
+SEE_OTHER_LINES = "If no other line names the cause, run: samtal doctor --all"
 JOB_PROBLEMS = {
     "retrying": "has just failed, and is retried: {error}. {advice}",
     "failing": "keeps failing, and is retried: {error}. {advice}",
@@ -42,8 +43,8 @@ def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]
         # The other checks name a service that does not answer.
         with suppress(click.ClickException):
             for outage in client.get_once(service, "/outages")["outages"]:
-                # Most remedies say "run samtal doctor", which is no help in the doctor's output.
-                remedy = "Remove the cause." if "doctor" in outage["remedy"] else outage["remedy"]
+                # Most remedies say "run samtal doctor", which is no help in its own output.
+                remedy = SEE_OTHER_LINES if "doctor" in outage["remedy"] else outage["remedy"]
                 text = f"began {outage['seconds']} s ago: {outage['error'].rstrip('.')}. {remedy}"
                 kind = f"{outage['down']} outage"
                 finding = Finding(False, f"{service} {kind}", text, summary=kind)

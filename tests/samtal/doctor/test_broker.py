@@ -12,6 +12,7 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from samtal.broker import definitions_json, rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
+from samtal.doctor import services
 from samtal.doctor.broker import connection_finding
 from samtal.doctor.finding import NAME_WIDTH
 from tests.samtal import in_process
@@ -249,6 +250,22 @@ def test_queue_that_refuses_events_is_reported(site: Site, channel: BlockingChan
     assert "'stubborn' has x-overflow" in site.says("broker queues", ok=False)
     channel.queue_delete("stubborn")
     site.says("broker queues", ok=True)
+
+
+def test_other_fault_does_not_hide_the_queue_that_rejects_events(site, channel, monkeypatch):
+    channel.queue_declare("forgotten", durable=True, arguments={"x-overflow": "reject-publish"})
+    channel.queue_bind("forgotten", "campaign.events", "area_assigned")
+    outage = {"down": "publishing", "seconds": 40, "error": "", "remedy": "", "is_lasting": True}
+    client = Mock(get_once=lambda *_: {"outages": [outage]})
+    outages = list(services.outage_findings(client, ["campaign"]))
+    monkeypatch.setattr(services, "outage_findings", lambda *_: outages)
+    env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
+
+    output = in_process.samtal(["doctor"], site.home, env, ok=False).stdout
+    channel.queue_delete("forgotten")
+
+    assert "stopped, or still starting: membership" in output
+    assert "'forgotten' has x-overflow" in output
 
 
 def test_exchange_check_is_skipped_without_permission(site: Site) -> None:

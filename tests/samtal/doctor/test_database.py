@@ -147,7 +147,7 @@ def test_stalled_outbox_is_reported(site: Site) -> None:
     line = site.says("campaign publishing")
     assert line.startswith("not ok")
     assert re.search(r"1 events wait, the oldest for 3\d\d s", line)
-    assert "Check that campaign is running. Its log says under outage_started" in line
+    assert "If campaign is running, its log says under outage_started" in line
     site.server.execute("DELETE FROM outbox", database="aches_campaign")
 
 

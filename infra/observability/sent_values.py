@@ -1,6 +1,7 @@
 """Picks the values of a refused request that may be logged.
 
-A caller can put anything in any field, so only well-formed ids, codes, dates and numbers pass.
+A caller can put anything in any field, so only well-formed ids, dates and numbers pass, and the
+programme's own codes.
 """
 
 import re
@@ -11,10 +12,12 @@ from uuid import UUID
 from marshmallow import ValidationError, fields
 
 from infra.localisation import clock
-from infra.validation.fields import HEX_ID, Code, Id, IsoDate, IsoDateTime, StrictInt
+from infra.programme.current import PROGRAMME
+from infra.validation.fields import Id, IsoDate, IsoDateTime, StrictInt
 
-LONG_NUMBER = re.compile(r"(?:\d-*){10}|^(?:\d-*){8,9}$")
-"""Ten digits anywhere in a code, or eight alone, could be a personal or a telephone number."""
+PROGRAMME_UNITS = frozenset(unit.code for unit in PROGRAMME.units)
+SHORT_NUMBER = re.compile(r"[0-9]{1,5}")
+"""A mistyped code, such as `12800`. A word could be a name, and a longer number a date of birth."""
 
 FIRST_DAY = date(2015, 1, 1)
 """An earlier day could be a date of birth."""
@@ -25,10 +28,9 @@ Value = TypeVar("Value")
 
 
 def unit_code(sent: object) -> str | None:
-    code = _load(Code(), sent)
-    if code is None or LONG_NUMBER.search(code) or HEX_ID.match(code):
-        return None
-    return code
+    if isinstance(sent, str) and (sent in PROGRAMME_UNITS or SHORT_NUMBER.fullmatch(sent)):
+        return sent
+    return None
 
 
 def record_id(sent: object) -> UUID | None:

@@ -104,6 +104,12 @@ def test_refusal_has_no_value_that_could_be_personal(embedded: System, value: ob
     assert values(line) == {"outcome": "refused", "code": "invalid"}
 
 
+def test_refusal_has_no_unknown_unit_that_could_be_a_name(embedded: System) -> None:
+    line = post(embedded, "/conversations", report(unit="signe-hemlig"))
+    assert line["code"] == "unknown_unit"
+    assert "signe" not in str(line)
+
+
 def test_batch_logs_one_summary(embedded: System) -> None:
     items = [report(count=2) for _ in range(201)]
     unknown = report(unit="12800")

@@ -174,9 +174,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         data then needs a sign-in with a code to the duplicate's e-mail address. Otherwise its row
         in `merged` has `confidential_until`. The export is logged.
         """
-        person = not_none(self.caller.person)
         with self.database.transaction() as session:
             member_id = get_own_member(session).id
+            person = not_none(self.caller.person)
             count_own_action(session, "export", member_id)
             withheld = find_withheld(session, vault, person)
             requests = export.split_request(all_ids_of(session, member_id), withheld, is_own=True)

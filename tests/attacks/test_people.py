@@ -64,6 +64,7 @@ WHO_HAS = {
     "training:offer": {WELCOME, STUDIES, CHAIR},
     "access:invite": {PROGRAMME, UNION, CHAIR},
     "access:settings": {CHAIR},
+    "access:webhook": {CHAIR},
     "mail:invite": {WELCOME, SECRETARY, PROGRAMME, STUDIES, CHAIR},
     "mail:send": {SECRETARY, PROGRAMME, CHAIR},
     "mail:templates": {CHAIR},

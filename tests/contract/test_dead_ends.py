@@ -29,6 +29,7 @@ OTHER_NAMES = {
 }
 NOT_FETCHED = {
     "It is the id of the object that contains it.": {"id", "obligation_id", "wave_id"},
+    "The caller makes it up, and it names no record.": {"retry_id"},
     "It belongs to an event's envelope.": {"causationid", "event_id"},
     "docs/integrating.md says that it can only be compared.": {"areas", "entry_id", "task_id"},
 }

@@ -152,12 +152,11 @@ class MembershipFactory(Factory):
         return str(joined["data"]["member_id"])
 
     def link_prospect(self) -> None:
-        """Join with an address that two prospects have."""
-        address = f"{uuid4().hex}@example.se"
-        for name in ("Kim Öst", "Siv Öst"):
-            person = {"name": name, "email": address}
-            self.write("POST", "/interest", _interest(self.seeded) | person)
-        self.unconfirmed_member(email=address)
+        """Join as somebody who is a prospect in two branches."""
+        person = {"name": f"Kim {letters_only()}", "email": f"{uuid4().hex}@example.se"}
+        self.write("POST", "/interest", _interest(self.seeded) | person)
+        self.write("POST", "/prospects", _prospect(self.seeded) | person | {"unit": "1281"})
+        self.unconfirmed_member(**person)
 
     def application(self) -> str:
         """Apply with a member's address, so that a registrar must decide. Return the id."""
@@ -178,7 +177,7 @@ class MembershipFactory(Factory):
         form = _interest(self.seeded) | {"phone": None}
         assert self.api.system.call("POST", "membership", "/interest", form).ok
         person = {name: form[name] for name in ("unit", "name", "phone", "email")}
-        return str(self.write("POST", "/prospects", _prospect(self.seeded) | person)["id"])
+        return str(self.write("POST", "/prospects", _prospect(self.seeded) | person | {"unit": "1281"})["id"])
 
     def new_import(self) -> str:
         """Announce a file, with a token for `seeded.home`, and return the import's id."""
@@ -501,7 +500,7 @@ def _application(seeded: SeededData) -> Body:
         "postal_code": "211 20",
         "city": "Malmö",
         "gender": "woman",
-        "union": "Kommunal",
+        "union_name": "Kommunal",
         "union_consent": True,
         "language": "sv",
         "interests": ["skola"],

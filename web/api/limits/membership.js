@@ -1,7 +1,7 @@
 // Made by scripts/generate-documents from the OpenAPI document of membership.
 export const limits = {
   AddressConfirmation: {"code": {"maxLength": 50}},
-  ApplicationRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 100}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 100}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 100}, "country": {"maxLength": 2}, "union": {"maxLength": 100}, "notice_version": {"min": 1, "max": 1000000}, "personal_number": {"maxLength": 25}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}},
+  ApplicationRequest: {"unit": {"maxLength": 64}, "name": {"maxLength": 100}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 100}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 100}, "country": {"maxLength": 2}, "union_name": {"maxLength": 100}, "notice_version": {"min": 1, "max": 1000000}, "personal_number": {"maxLength": 25}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}},
   ApplyRequest: {"ended": {"min": 0, "max": 9007199254740991}},
   BirthYearRequest: {"year": {"min": 1900, "max": 2100}},
   BoardRequest: {"unit": {"maxLength": 64}, "seats": {"maxItems": 200}, "outgoing": {"maxItems": 200}, "earlier": {"maxItems": 500}},

@@ -111,6 +111,9 @@ class ApplicationRequest(FormFields):
     """The national identity number. An application that has one waits for a registrar."""
     interests: VocabularyWords = field(default_factory=list)
     """Interests from `GET /vocabulary`."""
+    # Everywhere else in the stable API, `union` is an object.
+    union: Annotated[str | None, Text(max_length=100, data_key="union_name")] = None
+    """The name of the person's trade union. It needs `union_consent`."""
 
     def __post_init__(self) -> None:
         super().__post_init__()

@@ -177,7 +177,7 @@ class MembershipFactory(Factory):
         form = _interest(self.seeded) | {"phone": None}
         assert self.api.system.call("POST", "membership", "/interest", form).ok
         person = {name: form[name] for name in ("unit", "name", "phone", "email")}
-        return str(self.write("POST", "/prospects", _prospect(self.seeded) | person | {"unit": "1281"})["id"])
+        return str(self.write("POST", "/prospects", _prospect(self.seeded) | person)["id"])
 
     def new_import(self) -> str:
         """Announce a file, with a token for `seeded.home`, and return the import's id."""

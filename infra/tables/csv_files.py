@@ -2,7 +2,7 @@
 
 import csv
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 
 from infra.tables.cells import clean
@@ -10,21 +10,28 @@ from infra.tables.encodings import detect_encoding, usual_name
 from infra.tables.errors import TableError
 from infra.tables.sheets import (
     MAX_HEADER_ROW,
+    SPREADSHEET_SIZE,
     File,
     IsHeader,
     Sheet,
+    Size,
     open_text,
 )
 
 DELIMITERS = ",;\t"
 DELIMITER_LINE = re.compile(r'\ufeff?"?sep=(.)"?[,;\s]*', re.IGNORECASE)
 MAX_CELL_CHARACTERS = 1 << 20
+SAMPLE_CHARACTERS = 2000
+"""How much of each of the first lines is used to choose the delimiter."""
 
 
-def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
+def read_csv(
+    path: File, encoding: str | None, is_header: IsHeader, max_size: Size = SPREADSHEET_SIZE
+) -> Sheet:
     """Validate a CSV file and return it as a sheet.
 
-    A syntax or encoding error raises TableError before any row is imported.
+    A syntax or encoding error, or a table over `max_size`, raises TableError before any row is
+    imported.
     """
     csv.field_size_limit(MAX_CELL_CHARACTERS)
     encoding = encoding or detect_encoding(path)
@@ -32,12 +39,12 @@ def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
     def read_rows() -> Iterator[list[str]]:
         with open_text(path, encoding) as file:
             # Excel hides the `sep=` line, so skip it to keep the row numbers the same as in Excel.
-            lines = islice(file, 1 if declared else 0, None)
+            lines = islice(_limit_lines(path, file), 1 if declared else 0, None)
             yield from csv.reader(lines, delimiter=delimiter, strict=True)
 
     try:
         with open_text(path, encoding) as file:
-            start = list(islice(file, MAX_HEADER_ROW))
+            start = [line[:SAMPLE_CHARACTERS] for line in islice(file, MAX_HEADER_ROW)]
         if start and re.match(r"\s*<[?!a-zA-Z]", start[0]):
             raise TableError(
                 "not_a_table",
@@ -45,7 +52,7 @@ def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
             )
         declared = DELIMITER_LINE.fullmatch(start[0]) if start else None
         delimiter = declared[1] if declared else _choose_delimiter(start, is_header)
-        problems = _check_quotes(path, read_rows(), delimiter)
+        problems = _check_quotes(path, _limit_rows(path, read_rows(), max_size), delimiter)
         return Sheet("", read_rows, problems=problems, encoding=usual_name(encoding))
     except LookupError as error:
         raise TableError("encoding", f"There is no encoding {encoding}. Try cp1252.") from error
@@ -53,6 +60,33 @@ def read_csv(path: File, encoding: str | None, is_header: IsHeader) -> Sheet:
         raise TableError(
             "encoding", f"{path.name} is not in {encoding}. Save it as .xlsx."
         ) from error
+
+
+def _limit_lines(path: File, lines: Iterable[str]) -> Iterator[str]:
+    """Yield the lines, and raise TableError as soon as they are too many or one is too long."""
+    for number, line in enumerate(lines, start=1):
+        # Excel can save a sheet's unused rows as empty lines, after a `sep=` line.
+        if number > SPREADSHEET_SIZE.rows + 1:
+            problem = f"has over {SPREADSHEET_SIZE.rows:,} lines. Remove empty ones, or split it."
+            raise TableError("too_complex", f"{path.name} {problem}")
+        if len(line) > MAX_CELL_CHARACTERS:
+            problem = f"has over {MAX_CELL_CHARACTERS:,} characters in line {number}. Shorten it."
+            raise TableError("too_complex", f"{path.name} {problem}")
+        yield line
+
+
+def _limit_rows(path: File, rows: Iterable[list[str]], max_size: Size) -> Iterator[list[str]]:
+    """Yield the rows, and raise TableError as soon as the table is larger than `max_size`."""
+    filled_count = 0
+    for number, cells in enumerate(rows, start=1):
+        if len(cells) > max_size.columns:
+            problem = f"has over {max_size.columns:,} columns in row {number}. Remove some."
+            raise TableError("too_complex", f"{path.name} {problem}")
+        filled_count += any(cells)
+        if filled_count > max_size.rows + 1:  # One of them is the header.
+            problem = f"has over {max_size.rows:,} rows. Split it."
+            raise TableError("too_complex", f"{path.name} {problem}")
+        yield cells
 
 
 def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:

@@ -5,12 +5,23 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from string import ascii_uppercase
-from typing import IO, Literal
+from typing import IO, Literal, NamedTuple
 
 IsHeader = Callable[[str], bool]
 """A predicate that tests whether a cell's text is a known column header."""
 
 MAX_HEADER_ROW = 100
+
+
+class Size(NamedTuple):
+    """The size of a table. Its header and its empty rows do not count as `rows`."""
+
+    rows: int
+    columns: int
+
+
+SPREADSHEET_SIZE = Size(rows=1_048_576, columns=16_384)
+"""The most that a sheet holds in Excel."""
 
 
 @dataclass(frozen=True)

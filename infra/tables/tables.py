@@ -23,7 +23,7 @@ from infra.tables.header_rows import (
 )
 from infra.tables.lists import name_rows
 from infra.tables.notes import cell_notes, sheet_notes
-from infra.tables.sheets import File, IsHeader, Sheet
+from infra.tables.sheets import SPREADSHEET_SIZE, File, IsHeader, Sheet, Size
 from infra.tables.workbooks import is_workbook, read_workbook
 
 TOTAL = re.compile(
@@ -131,10 +131,12 @@ def read(path: File, is_header: IsHeader, layout: Layout | None = None) -> Table
     return find_table(path, read_sheets(path, is_header, layout), is_header, layout)
 
 
-def read_sheets(path: File, is_header: IsHeader, layout: Layout) -> list[Sheet]:
+def read_sheets(
+    path: File, is_header: IsHeader, layout: Layout, max_csv_size: Size = SPREADSHEET_SIZE
+) -> list[Sheet]:
     if is_workbook(path):
         return read_workbook(path)
-    return [read_csv(path, layout.encoding, is_header)]
+    return [read_csv(path, layout.encoding, is_header, max_csv_size)]
 
 
 def find_table(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Table:

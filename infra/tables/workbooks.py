@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import date, datetime, time
 from typing import Any
 from xml.etree.ElementTree import ParseError
-from zipfile import BadZipFile
+from zipfile import BadZipFile, ZipFile, is_zipfile
 
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum
 
@@ -30,6 +30,9 @@ READ_ERRORS = (
     zlib.error,
 )
 
+MAX_UNPACKED_BYTES = 500_000_000
+"""A cell takes about 40 bytes of XML in .xlsx and 130 in .ods, so this allows millions of cells."""
+
 SEPARATOR = "\0"
 
 MAX_EXACT_NUMBER = 10**15
@@ -50,6 +53,7 @@ def is_workbook(path: File) -> bool:
 def read_workbook(path: File) -> list[Sheet]:
     """Return the non-empty sheets. Raises TableError if the file cannot be read."""
     try:
+        _check_unpacked_size(path)
         with path.open("rb") as file:
             workbook = CalamineWorkbook.from_filelike(file)
         markup = read_markup(path)
@@ -68,6 +72,24 @@ def read_workbook(path: File) -> list[Sheet]:
             "it as .xlsx without a password.",
         ) from error
     return [sheet for sheet in sheets if any(map(any, sheet.read_rows()))]
+
+
+def _check_unpacked_size(path: File) -> None:
+    """Raise TableError if the archive's directory shows that it unpacks too far.
+
+    If the directory understates the sizes, the limits of the reader process stop the reading.
+    """
+    with path.open("rb") as file:
+        if not is_zipfile(file):
+            return
+        with ZipFile(file) as archive:
+            size = sum(part.file_size for part in archive.infolist())
+    if size > MAX_UNPACKED_BYTES:
+        raise TableError(
+            "too_complex",
+            f"{path.name} unpacks to over {MAX_UNPACKED_BYTES // 10**6} MB. "
+            "Save its table alone as CSV.",
+        )
 
 
 def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> Sheet:

@@ -261,7 +261,8 @@ export default {
   "import.problem.header":
     "Samtal cannot find the columns' headers. Give the number of their row, or choose another file.",
   "import.problem.columns": "The file's columns cannot be used. Remove those that are not needed, and upload it again.",
-  "import.problem.too_complex": "The file is too large to open. Save only the list of members, as CSV, or split it.",
+  "import.problem.too_complex":
+    "The file has too many rows or columns, or is too large to open. Save only the list of members, as CSV, or split it.",
   "import.problem.rights_ended":
     "The person who uploaded the file may no longer change the register. Somebody else can upload it again.",
   "import.problem.erased": "The file was deleted, because a member who may be in it was erased. Upload a current file.",

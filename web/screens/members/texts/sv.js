@@ -270,7 +270,8 @@ export default {
     "Samtal hittar inte kolumnernas rubriker. Ange vilken rad de står på, eller välj en annan fil.",
   "import.problem.columns":
     "Filens kolumner går inte att använda. Ta bort dem som inte behövs, och ladda upp den igen.",
-  "import.problem.too_complex": "Filen är för stor att öppna. Spara bara medlemslistan, som CSV, eller dela upp den.",
+  "import.problem.too_complex":
+    "Filen har för många rader eller kolumner, eller är för stor att öppna. Spara bara medlemslistan, som CSV, eller dela upp den.",
   "import.problem.rights_ended":
     "Den som laddade upp filen har inte längre rätt att ändra i registret. Någon annan kan ladda upp den igen.",
   "import.problem.erased":

@@ -12,8 +12,14 @@ from PIL.WebPImagePlugin import WebPImageFile
 FORMATS = [str(image_class.format) for image_class in (JpegImageFile, PngImageFile, WebPImageFile)]
 """Pillow can read dozens of other formats, whose decoders must not see uploaded files."""
 
-MAX_PIXELS = 13_000_000
-"""A small file can expand to gigabytes. With this limit, a conversion needs about 200 MB."""
+MAX_PIXELS = 6_000_000
+"""A small file can expand to gigabytes. With this limit, a conversion needs about 70 MB.
+
+The browser shrinks every picture to at most 2400 by 2400 pixels before it sends it.
+"""
+
+MAX_WEBP_PIXELS = 3_000_000
+"""Pillow holds four copies of a WebP picture's pixels while it decodes them."""
 
 MAX_SIDE = 20_000
 """Each row has a cost of its own, so a narrow picture would need twice as much memory."""
@@ -24,8 +30,8 @@ MAX_SCANS = 100
 START_OF_SCAN = b"\xff\xda"
 
 TOO_MANY_PIXELS = (
-    f"Has more than {MAX_PIXELS // 1_000_000} megapixels, or a side over {MAX_SIDE:,} pixels. "
-    "Send a smaller picture."
+    f"Has more than {MAX_PIXELS // 1_000_000} megapixels ({MAX_WEBP_PIXELS // 1_000_000} as WebP), "
+    f"or a side over {MAX_SIDE:,} pixels. Send a smaller picture."
 )
 UNREADABLE = (
     "Not a JPEG, PNG or WebP picture, or damaged. Save it in one of these formats. "
@@ -45,7 +51,8 @@ def convert_image(file: bytes, sizes: Sequence[tuple[int, int]]) -> list[bytes]:
     """
     try:
         with Image.open(BytesIO(file), formats=FORMATS) as image:
-            if image.width * image.height > MAX_PIXELS or max(image.size) > MAX_SIDE:
+            max_pixels = MAX_WEBP_PIXELS if isinstance(image, WebPImageFile) else MAX_PIXELS
+            if image.width * image.height > max_pixels or max(image.size) > MAX_SIDE:
                 raise ImageError(TOO_MANY_PIXELS)
             if isinstance(image, JpegImageFile) and file.count(START_OF_SCAN) > MAX_SCANS:
                 raise ImageError(UNREADABLE)
@@ -70,7 +77,11 @@ def _crop_in_srgb(image: Image.Image, size: tuple[int, int]) -> Image.Image:
     if image.mode == "I;16":
         # Pillow clips 16-bit greys instead of scaling them, which would make the picture white.
         image = image.point(lambda grey: grey / 257)
-    cropped = ImageOps.fit(image if image.mode == "CMYK" else image.convert("RGBA"), size)
+    # Converting copies all pixels, even if the mode stays the same.
+    is_ready = image.mode == "RGBA" or (
+        image.mode in ("RGB", "CMYK") and not image.has_transparency_data
+    )
+    cropped = ImageOps.fit(image if is_ready else image.convert("RGBA"), size)
     colours = cropped.convert("L") if Image.getmodebase(image.mode) == "L" else cropped
     result = cropped.convert("RGBA")
     # As in a browser, a missing or damaged colour profile leaves the colours as they are.

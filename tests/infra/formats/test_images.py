@@ -85,10 +85,20 @@ def test_other_files_are_refused_with_a_remedy(file: bytes) -> None:
         convert_image(file, SIZES)
 
 
-@pytest.mark.parametrize("size", [(4000, 4000), (60_000, 60_000), (1, 13_000_000)])
+@pytest.mark.parametrize("size", [(2500, 2401), (60_000, 60_000), (1, 6_000_000)])
 def test_decompression_bomb_is_refused_before_it_is_decoded(size: tuple[int, int]) -> None:
-    with pytest.raises(ImageError, match="more than 13 megapixels"):
+    with pytest.raises(ImageError, match="more than 6 megapixels"):
         convert_image(png_that_claims(*size), SIZES)
+
+
+def test_webp_has_a_lower_limit_because_it_needs_more_memory() -> None:
+    file = as_file(Image.new("RGB", (2000, 1501)), "WEBP", lossless=True, method=0)
+    with pytest.raises(ImageError, match="3 as WebP"):
+        convert_image(file, SIZES)
+
+
+def test_largest_picture_that_the_browser_sends_is_accepted() -> None:
+    assert converted(as_file(Image.new("RGB", (2400, 2400)), "JPEG")).size == SIZES[0]
 
 
 def test_jpeg_that_repeats_a_scan_to_waste_time_is_refused() -> None:

@@ -34,6 +34,9 @@ CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")
 MAX_NAME_LENGTH = 36
 """The maximum length of an event's `source` and `epoch` values. A UUID just fits."""
 
+MAX_EVENT_BYTES = 64_000
+"""The size limit of an event's JSON. The largest, with the ids of a series' dates, has 3 kB."""
+
 
 def routing_key(event_type: str) -> str:
     """Return the routing key for an event type.

@@ -16,11 +16,12 @@ from sqlalchemy import String, Table, Text, delete, func, insert, select, text, 
 from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 
+from infra.core.errors import TooLarge
 from infra.core.ids import new_id
 from infra.database import Base, BigKey, UtcDateTime, insert_all, partitions
 from infra.database.changes import CHANGED
 from infra.events import epochs
-from infra.events.event import DomainEvent, Event
+from infra.events.event import MAX_EVENT_BYTES, DomainEvent, Event
 from infra.events.feed_table import FEED, HEAD, add_checkpoint_if_due
 from infra.formats import json
 from infra.localisation import clock
@@ -41,6 +42,9 @@ the relay is woken if there are any.
 
 SEQUENCED = "positions_given"
 """The `session.info` key that is true if the feed grew. It wakes embedded mode's consumers."""
+
+POSITION_BYTES = 100
+"""The room that an event needs for its position and epoch, which the feed adds."""
 
 
 class OutboxRow(Base):
@@ -79,7 +83,8 @@ COUNT_WAITING = text("SELECT count(*) FROM (SELECT FROM outbox LIMIT :limit) AS 
 def append(session: Session, *events: DomainEvent, cause: Event[object] | None = None) -> None:
     """Add events to the outbox, to be published if the transaction commits.
 
-    `cause` is the incoming event that triggered the new events, if any.
+    `cause` is the incoming event that triggered the new events, if any. Raises TooLarge if an event
+    exceeds MAX_EVENT_BYTES, so that no change is stored whose event subscribers would refuse.
     """
     append_all(session, [(event, cause) for event in events])
 
@@ -190,6 +195,11 @@ def _row(event: DomainEvent, origin: Context, now: datetime) -> dict[str, object
         event_id = uuid4()
         time = clock.start_of(clock.day_of(now))
     body = encode(event, event_id, time, origin)
+    if len(body.encode()) + POSITION_BYTES > MAX_EVENT_BYTES:
+        raise TooLarge(
+            f"The change needs a {event.type()} event of over {MAX_EVENT_BYTES} bytes. "
+            "Change less at a time."
+        )
     return {"event_id": event_id, "name": event.routing_key(), "time": time, "body": body}
 
 

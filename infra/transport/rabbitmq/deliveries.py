@@ -12,7 +12,9 @@ from typing import NamedTuple
 from pika.channel import Channel
 from pika.spec import Basic
 
-from infra.events.subscription import Message
+from infra.core.errors import DecodeError
+from infra.events.event import MAX_EVENT_BYTES
+from infra.events.subscription import Message, UndecodableMessage
 from infra.transport.rabbitmq.consumer_connection import NO_REPLY, ConsumerConnection
 from infra.transport.rabbitmq.topology import event_type_of
 
@@ -31,6 +33,9 @@ MIN_BACKLOG_ARRIVALS = 100
 
 MAX_BACKLOG_INTERVALS = 40
 """Limits the wait for a batch to two seconds, because a shutdown has to wait for it too."""
+
+OVERSIZED_SAMPLE_BYTES = 1000
+"""How much of an oversized message is kept, to help the operator find its sender."""
 
 
 class Fetched(NamedTuple):
@@ -120,7 +125,8 @@ class Deliveries:
         try:
             # pika gives bytes for a routing key that is not UTF-8.
             sent_as = event_type_of(delivery.exchange, str(delivery.routing_key))
-            self._messages.append(self._read(body, sent_as))
+            is_oversized = len(body) > MAX_EVENT_BYTES
+            self._messages.append(_oversized(body) if is_oversized else self._read(body, sent_as))
         except Exception as error:
             # This is a fault in our own code, which pika would report as a lost connection.
             self._connection.fail(error)
@@ -131,3 +137,12 @@ class Deliveries:
             self._on_redelivered()
         if len(self._messages) % MESSAGES_PER_YIELD == 0:
             time.sleep(0)
+
+
+def _oversized(body: bytes) -> UndecodableMessage:
+    """Turn a message into a dead letter without parsing it, which can take 20 times its size.
+
+    Nothing is lost by cutting it short. If it is a real event, the feed delivers it whole.
+    """
+    error = DecodeError(f"the message has {len(body)} bytes, and the limit is {MAX_EVENT_BYTES}")
+    return UndecodableMessage(body[:OVERSIZED_SAMPLE_BYTES], error)

@@ -22,6 +22,9 @@ from infra.transport.rabbitmq.topology import (
 
 CONTENT_TYPE = "application/json"
 
+MAX_MESSAGE_BYTES = 16_000_000
+"""The broker's `max_message_size`. It is twice the largest call, a mailing with attachments."""
+
 
 def has_valid_reply_address(call: amqp.Message) -> bool:
     """Whether it is safe to publish a reply to the call's exchange, with its `reply_to` as key."""

@@ -26,6 +26,7 @@ from eventlet.semaphore import Semaphore
 from nameko.exceptions import MethodNotFound
 from nameko.extensions import SharedExtension
 
+from infra.core.errors import TooLarge
 from infra.formats import json
 from infra.observability import outages
 from infra.security import context
@@ -36,6 +37,7 @@ from infra.transport.rabbitmq.topology import (
 )
 from infra.transport.rpc.call_queues import CallQueues
 from infra.transport.rpc.messages import (
+    MAX_MESSAGE_BYTES,
     has_valid_reply_address,
     permitted_method,
     publish_json,
@@ -109,7 +111,7 @@ class RpcServer(SharedExtension):
                 raise MethodNotFound("The service has no such method. See its /docs.")
             result = self.methods[method].handle_call(payload, headers)
         except Exception as error:
-            return json.dumps({"result": None, "error": serialise_error(error)})
+            return _error_reply(error)
         return b'{"error":null,"result":%s}' % result  # `result` is JSON already.
 
     def _consume_and_reconnect(self) -> None:
@@ -212,7 +214,7 @@ class RpcServer(SharedExtension):
         if has_valid_reply_address(message):
             method = permitted_method(message, self.container.service_name)
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
-            self._reply(message, body)
+            self._reply(message, body if len(body) <= MAX_MESSAGE_BYTES else _refuse_reply())
         else:
             log.warning("call_dropped", reason="It has no valid reply address.")
         # If the connection is lost, the message stays unacknowledged and is redelivered.
@@ -241,6 +243,16 @@ class RpcServer(SharedExtension):
             else:
                 return
         log.warning("call_dropped", reason="The broker did not take the reply.")
+
+
+def _error_reply(error: Exception) -> bytes:
+    return json.dumps({"result": None, "error": serialise_error(error)})
+
+
+def _refuse_reply() -> bytes:
+    """Return the error that replaces a reply which the broker would refuse."""
+    detail = f"The reply is larger than {MAX_MESSAGE_BYTES} bytes. Ask for less, or use HTTP."
+    return _error_reply(TooLarge(detail))
 
 
 def _open_control_channel(connection: amqp.Connection) -> amqp.Channel:

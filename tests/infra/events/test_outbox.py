@@ -9,9 +9,10 @@ import pytest
 from sqlalchemy import func, select, update
 from structlog.testing import capture_logs
 
+from infra.core.errors import TooLarge
 from infra.database import Database, partitions
 from infra.events import feed_table, outbox
-from infra.events.event import decode
+from infra.events.event import MAX_EVENT_BYTES, decode
 from infra.events.feed_table import HEAD, FeedRow
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
@@ -29,6 +30,21 @@ def test_event_of_rolled_back_transaction_is_not_published(database: Database) -
     with pytest.raises(RuntimeError):
         fail()
     assert published(database) == []
+
+
+def test_oversized_event_fails_its_transaction_and_stops_no_other(database: Database) -> None:
+    with pytest.raises(TooLarge, match="thing_happened"), database.transaction() as session:
+        outbox.append(session, ThingHappened(1), ThingHappened(2, "x" * MAX_EVENT_BYTES))
+    assert [event.data["number"] for event in published(database, 3)] == [3]
+
+
+def test_feed_adds_no_more_to_an_event_than_the_room_left_for_it(database: Database) -> None:
+    with database.transaction() as session:
+        outbox.append(session, ThingHappened(1))
+        stored = session.scalars(select(OutboxRow.body)).one()
+    (event,) = published(database)
+    longest_position = len(str(2**53))
+    assert len(event.body) + longest_position <= len(stored) + outbox.POSITION_BYTES
 
 
 def test_only_committed_traceable_events_are_logged(database: Database) -> None:

@@ -87,7 +87,7 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
             _drop_unsendable_headers(case)
             response = case.call(base_url=url, session=session, headers=headers, timeout=30)
             status_counts[response.status_code] += 1
-            if _has_long_line(response.request) and response.status_code in (400, 414):
+            if _has_long_line(response.request) and response.status_code in (414, 431):
                 return
             # No watcher runs here, and `/health` says so with its documented status.
             is_unwell = (service, case.path, response.status_code) == ("access", "/health", 503)
@@ -112,7 +112,7 @@ def _drop_unsendable_headers(case: Case) -> None:
 
 
 def _has_long_line(request: requests.PreparedRequest) -> bool:
-    """Whether eventlet refuses the request itself, which it does without a problem document."""
+    """Whether the web server refuses the request before any route sees it."""
     headers = (f"{name}: {value!s}\r\n" for name, value in request.headers.items())
     lines = (f"{request.method} {request.path_url} HTTP/1.1\r\n", *headers)
     return max(map(len, lines)) >= MAX_LINE_BYTES

@@ -1,10 +1,11 @@
 """Tests the gateway's configuration in a local nginx, without real services behind it."""
 
+import json
 import re
 import socket
 import ssl
 from contextlib import ExitStack, closing
-from http.client import HTTPConnection
+from http.client import HTTPConnection, HTTPResponse
 from pathlib import Path
 from select import select
 from wsgiref.types import WSGIApplication
@@ -33,6 +34,33 @@ def test_problem_documents_of_gateway_have_declared_codes() -> None:
     codes = set(re.findall(r'"type":"([^"]*)"', configuration))
     assert "unavailable" in codes
     assert codes <= set(ERROR_CODES)
+
+
+@pytest.mark.parametrize(
+    ("line", "headers", "status", "cause"),
+    [
+        (f"GET /campaign/areas?unit={'x' * 9000} HTTP/1.1", "", 414, "URL"),
+        ("GET /campaign/areas HTTP/1.1", f"Cookie: {'x' * 9000}\r\n", 431, "header"),
+        ("GET /campaign/areas HTTP/1.1", f"X-Note: {'x' * 1000}\r\n" * 50, 431, "header"),
+        ("POST /campaign/areas HTTP/1.1", "Content-Length: many\r\n", 400, "Content-Length"),
+        ("POST /campaign/areas HTTP/1.1", "Transfer-Encoding: gzip\r\n", 400, "not valid HTTP"),
+        ("TRACE /campaign/areas HTTP/1.1", "", 400, "method"),
+        ("GET /campaign/%zz HTTP/1.1", "", 400, "URL"),
+    ],
+    ids=["URL", "long header", "many headers", "length", "encoding", "method", "escape"],
+)
+def test_refusal_says_why(tmp_path: Path, line: str, headers: str, status: int, cause: str) -> None:
+    with gateway(tmp_path) as (url, _):
+        port = int(url.rpartition(":")[2])
+        with socket.create_connection(("127.0.0.1", port), timeout=60) as connection:
+            connection.sendall(f"{line}\r\nHost: samtal\r\n{headers}\r\n".encode())
+            answer = HTTPResponse(connection)
+            answer.begin()
+            problem = json.load(answer)
+    assert answer.status == status
+    assert answer.headers["Content-Type"] == "application/problem+json"
+    assert problem["status"] == status
+    assert cause in problem["detail"]
 
 
 def test_only_messages_with_files_may_be_larger(tmp_path: Path) -> None:

@@ -1,6 +1,5 @@
 """nameko's web server, with a graceful stop and protection against hostile connections."""
 
-import io
 import time
 from contextlib import suppress
 from functools import partial
@@ -10,10 +9,11 @@ from wsgiref.types import WSGIApplication
 
 import eventlet
 from eventlet import wsgi
-from nameko.web.server import HttpOnlyProtocol, WebServer
+from nameko.web.server import WebServer
 
 from infra.transport.http import embedded_gateway
 from infra.transport.http.application import Application
+from infra.transport.http.protocol import GuardedProtocol
 from infra.transport.workers import Resources
 
 LISTEN_BACKLOG = 1024
@@ -30,31 +30,6 @@ DRAIN_TIMEOUT_SECONDS = 8.0
 
 This must be under ten seconds, after which process supervisors kill the service.
 """
-
-MAX_CHUNK_LINE_BYTES = 1000
-
-
-class BoundedLines(io.BufferedReader):
-    """Limits line lengths in a chunked request body, which eventlet would buffer endlessly."""
-
-    def readline(self, size: int | None = None, /) -> bytes:
-        line = super().readline(MAX_CHUNK_LINE_BYTES if size is None else size)
-        if size is None and len(line) == MAX_CHUNK_LINE_BYTES:
-            # Further reads would mistake the rest of the line for data.
-            self.close()
-            raise OSError("The line is too long.")
-        return line
-
-
-class GuardedProtocol(HttpOnlyProtocol):
-    rfile: Any
-
-    def setup(self) -> None:
-        super().setup()
-        self.rfile = BoundedLines(self.rfile.detach())
-
-    def log_message(self, *_: Any) -> None:
-        """Do nothing. Python would print malformed request lines, which can hold personal data."""
 
 
 class HttpServer(WebServer):

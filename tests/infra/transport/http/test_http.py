@@ -1,6 +1,7 @@
 """Tests the HTTP behaviour that all services share, in embedded and real mode."""
 
 import gzip
+import json
 import socket
 import time
 from collections.abc import Iterator
@@ -210,8 +211,8 @@ def test_non_http_bytes_do_not_affect_other_requests(embedded: System) -> None:
     ("line", "headers", "status"),
     [
         (f"GET /events?names={'x' * 100_000} HTTP/1.1", "", 414),
-        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 100_000}\r\n", 400),
-        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 1000}\r\n" * 90, 400),
+        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 100_000}\r\n", 431),
+        ("GET /events HTTP/1.1", f"X-Request-Id: {'x' * 1000}\r\n" * 90, 431),
         ("GET /events HTTP/1.1", "X-Request-Id: x\r\n" * 200, 431),
         ("POST /conversations HTTP/1.1", "Content-Length: many\r\n", 400),
         ("POST /conversations HTTP/1.1", "Content-Length: -1\r\n", 400),
@@ -220,7 +221,7 @@ def test_non_http_bytes_do_not_affect_other_requests(embedded: System) -> None:
         ("GET /events?names=\xff HTTP/1.1", "", 400),
     ],
 )
-def test_malformed_request_is_refused_and_not_logged(
+def test_malformed_request_is_refused_with_a_reason_and_not_logged(
     embedded: System, line: str, headers: str, status: int
 ) -> None:
     host, port = embedded.url("campaign").removeprefix("http://").split(":")
@@ -229,6 +230,10 @@ def test_malformed_request_is_refused_and_not_logged(
         answer = HTTPResponse(connection)
         answer.begin()
         assert answer.status == status
+        problem = json.load(answer)
+    assert problem["status"] == status
+    assert problem["type"] == ("malformed" if status == 400 else "too_large")
+    assert problem["detail"]
     assert "and more" not in embedded.running["campaign"].log.read_text(encoding="utf-8")
 
 

@@ -26,7 +26,7 @@ MAX_BODY = 5_000_000
 """The size limit in bytes for a batch or a long list. A 1,000-item batch is far smaller."""
 
 MAX_VALUES = 100_000
-"""The maximum number of JSON values in a body, which bounds the parsing time.
+"""The usual limit on the JSON values in a body, which bounds the parsing time.
 
 Even the largest batches have fewer.
 """
@@ -92,6 +92,8 @@ class Route:
     """Whether unknown fields in the body are ignored, as they are in calls between services."""
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
+    max_values: int = MAX_VALUES
+    """The maximum number of JSON values in the request body."""
     writes: bool = False
     """Whether the route commits its transaction, and locks the rows that its URL names."""
     handler_authorises: tuple[str, ...] = ()
@@ -183,10 +185,10 @@ def check_size(size: int, limit: int) -> None:
         raise TooLarge(f"The body is larger than {limit} bytes. Send less at a time.")
 
 
-def parse_body(body: bytes) -> Any:
+def parse_body(body: bytes, max_values: int) -> Any:
     """Parse a JSON body. A missing body counts as an empty object."""
     # Estimate before parsing: every value in an array or object follows one of these characters.
     most_values = body.count(b",") + body.count(b"[") + body.count(b"{")
-    if most_values > MAX_VALUES:
-        raise TooLarge(f"The body has more than {MAX_VALUES} values. Send less at a time.")
+    if most_values > max_values:
+        raise TooLarge(f"The body has more than {max_values} values. Send less at a time.")
     return json.loads(body) if body else {}

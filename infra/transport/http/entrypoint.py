@@ -16,7 +16,14 @@ from infra.security.caller import Caller
 from infra.security.context import Client
 from infra.transport.api.admission import Admission
 from infra.transport.api.arguments import Arguments
-from infra.transport.api.declaration import MAX_BODY, SMALL_BODY, ChangeLog, Route, parse_body
+from infra.transport.api.declaration import (
+    MAX_BODY,
+    MAX_VALUES,
+    SMALL_BODY,
+    ChangeLog,
+    Route,
+    parse_body,
+)
 from infra.transport.api.event_wait import with_event_wait
 from infra.transport.api.results import RawResponse
 from infra.transport.http.batch import Batch
@@ -47,6 +54,7 @@ def http(
     logs_only_failures: bool = False,
     takes_link_token: bool = False,
     max_body: int | None = None,
+    max_values: int = MAX_VALUES,
     writes: bool | None = None,
     handler_authorises: tuple[str, ...] = (),
     needs_recent_passkey: bool = True,
@@ -74,6 +82,7 @@ def http(
         untraced=untraced,
         logs_only_failures=logs_only_failures,
         takes_link_token=takes_link_token,
+        max_values=max_values,
         writes=method != "GET" if writes is None else writes,
         handler_authorises=handler_authorises,
         needs_recent_passkey=needs_recent_passkey,
@@ -182,7 +191,7 @@ class HttpEntrypoint(HttpRequestHandler):
         with self.admission.admit(route, len(body)) as pause:
             query = single_values(request) if route.query else {}
             headers = decoded_headers(request) if route.headers else {}
-            sent = parse_body(body)
+            sent = parse_body(body, route.max_values)
             with route.logging_refusal(request.path_values, sent):
                 arguments = request.path_values | route.load(caller, query, headers, sent)
                 if parameters is not None:

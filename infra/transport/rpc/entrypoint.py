@@ -129,7 +129,7 @@ class RpcEntrypoint(Entrypoint):
             self.admission.admit(route, len(payload)) as pause,
         ):
             # A call has the same parts as an HTTP request: `path`, `query`, `headers` and `body`.
-            parts = self._bind(_parse(payload))
+            parts = self._bind(_parse(payload, route.max_values))
             arguments = _path_values(route, parts["path"])
             caller.check_resource(arguments.values())
             http_headers = {name.lower(): text for name, text in _texts(parts, "headers").items()}
@@ -151,9 +151,10 @@ class RpcEntrypoint(Entrypoint):
         return self.signature.bind(args, call["kwargs"])
 
 
-def _parse(payload: bytes) -> Any:
+def _parse(payload: bytes, max_values: int) -> Any:
     """Parse an RPC call's JSON, converting kombu's wrapped UUIDs, dates and times to strings."""
-    call = parse_body(payload)  # This also applies the limits, which kombu's parser lacks.
+    # This also applies the limits, which kombu's parser lacks.
+    call = parse_body(payload, max_values)
     try:
         return json.plain(kombu_json.loads(payload)) if b'"__type__"' in payload else call
     except Exception:

@@ -22,6 +22,9 @@ from services.campaign.areas.use_cases import lock_unit
 from services.campaign.fields import ImpersonalText
 
 MAX_DISTRICTS = 2000
+MAX_BORDER_VALUES = 400_000
+"""Room for the 100,000 points to which the browser reduces a file. A point is three JSON values."""
+
 Voters = Annotated[int, StrictInt(0, 1_000_000)]
 
 

@@ -258,6 +258,7 @@ class AreaEntrypoints(Service):
         "/election-districts",
         "campaign:write",
         max_body=MAX_BODY,
+        max_values=election_districts.MAX_BORDER_VALUES,
         needs_recent_passkey=False,
         change_log_retention="short",
     )

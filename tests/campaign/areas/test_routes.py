@@ -1,6 +1,7 @@
 """HTTP tests for the area routes."""
 
 import json
+import math
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from itertools import count
@@ -328,6 +329,23 @@ def test_malformed_geojson_returns_422_with_field_error(
     status, answer = campaign.post("/areas", area_body(polygon=polygon))
     assert status == 422
     assert set(answer["errors"]) == {field}
+
+
+def test_city_with_as_many_points_as_the_browser_sends_is_accepted(campaign: Client) -> None:
+    angles = [math.tau * (number % 165) / 165 for number in range(166)]
+    districts = []
+    for number in range(600):
+        east = 660_000 + 500 * (number % 25)
+        north = 6_570_000 + 500 * (number // 25)
+        ring = [[east + 200 * math.cos(angle), north + 200 * math.sin(angle)] for angle in angles]
+        geometry = {"type": "MultiPolygon", "coordinates": [[ring]]}
+        districts.append({"code": f"1270{number:04}", "name": "Centrum", "geometry": geometry})
+
+    body = {"unit": "1270", "districts": districts}
+    status, answer = campaign.call("PUT", "/election-districts", body)
+
+    assert status == 200
+    assert [len(district["borders"]) for district in answer["districts"]] == [1] * 600
 
 
 def test_polygon_exceeding_body_size_limit_returns_413(campaign: Client) -> None:

@@ -14,6 +14,7 @@ import { MappedFile } from "../import/mapped_file.js";
 import { t } from "../texts/index.js";
 import { BORDERS_LAYOUT, electionSettings, openBorders, readBorders } from "./borders_file.js";
 import { openResults, RESULTS_LAYOUT, readResults } from "./results_file.js";
+import { thinBorders } from "./thinning.js";
 
 const { source } = electionSettings;
 
@@ -36,7 +37,7 @@ export function openBordersForm(unit, { isReplacing }) {
     fields: (f) => html`${isReplacing ? html`<p>${t("districts.replaces")}</p>` : nothing}
       ${file.render(f, t("districts.file", { source }), fileOptions)}`,
     change: async () => {
-      const body = { unit: unit.code, districts: await file.read() };
+      const body = { unit: unit.code, districts: thinBorders(await file.read()) };
       const { districts } = await put("/campaign/election-districts", { body }).catch(rethrowAsProjectionError);
       const withoutBorder = districts.filter(({ borders }) => !borders.length).length;
       const borderNote = withoutBorder ? ` ${t("districts.refused", { count: withoutBorder })}` : "";

@@ -69,6 +69,7 @@ nav:
               - rules/targets.md
               - rules/to-do-list.md
               - rules/daily-limits.md
+              - rules/sizes.md
               - rules/personal-data.md
           - goals.md
           - screens.md

@@ -1,12 +1,12 @@
 """Delivers events to webhooks in order, and retries failures with backoff.
 
 A webhook has one FeedPosition row for each service whose feed it follows. Every second, `run`
-starts a thread for each row that is due. The thread reads the feed from the row's position, and
-takes three steps for each event:
+starts a thread for each row that is due. The thread reads a page of the feed from the row's
+position, and leases the row, so that no other replica sends the same events. For each event:
 
-1. It leases the row, so that no other replica sends the same event.
-2. It sends the event, outside any transaction.
-3. It records the new position, or the failure and when to retry, and releases the lease.
+1. It sends the event, outside any transaction.
+2. It records the new position and renews the lease. After the page's last event it releases the
+   lease instead, as it does after recording a failure and when to retry.
 """
 
 from collections.abc import Collection, Mapping
@@ -38,6 +38,7 @@ from services.access.webhooks.leases import (
     Lease,
     due_condition,
     record_and_release,
+    record_and_renew,
     take_lease,
 )
 from services.access.webhooks.models import (
@@ -112,25 +113,29 @@ class Deliverer:
         if feed_position is None or webhook is None:
             # The webhook was removed concurrently.
             return False
-        position = feed_position.position  # Advances below, whereas `feed_position` is not reread.
         feed = self.feed_of(key.source)
-        entries = feed.read(position, PAGE_SIZE, epoch=feed_position.epoch).entries
+        entries = feed.read(feed_position.position, PAGE_SIZE, epoch=feed_position.epoch).entries
+        if not entries or self.stopping.is_set():
+            return False
+        lease = take_lease(self._database, key, feed_position.position)
         for entry in entries:
+            if lease is None:
+                break
             # Skip unwanted events without writing to the database. The page's last entry is always
             # recorded, though, or the same page would be read again.
             is_last = entry is entries[-1]
             if not (is_last or _is_wanted(webhook, feed_position, entry)):
                 continue
-            if self.stopping.is_set():
-                return False
-            lease = take_lease(self._database, key, position)
-            if lease is None:
-                return False
-            has_advanced = self._send_and_record(sender, lease, feed_position, entry)
-            if not has_advanced:
-                return False
-            position = entry.position
-        return bool(entries)
+            try:
+                columns = self._send_if_wanted(sender, lease, feed_position, entry)
+            except SendFailed as error:
+                self._record_failure(lease, entry, error)
+                break
+            if is_last or self.stopping.is_set():
+                record_and_release(self._database, lease, columns)
+                return is_last
+            lease = record_and_renew(self._database, lease, columns)
+        return False
 
     def send_test(self, webhook: Webhook) -> int:
         """Send a test event, which is in no feed. Returns and raises as `Sender.send` does."""
@@ -179,23 +184,18 @@ class Deliverer:
                 log.warning("webhook_paused", **key._asdict(), error=type(error).__name__)
             self.stopping.wait(ERROR_PAUSE_SECONDS)
 
-    def _send_and_record(
+    def _send_if_wanted(
         self, sender: Sender, lease: Lease, feed_position: FeedPosition, entry: Entry
-    ) -> bool:
-        """Send `entry` if the webhook wants it, and move past it. Returns False on a failure."""
+    ) -> dict[str, Any]:
+        """Send `entry` if the webhook wants it, and return the columns that move past it."""
         webhook = lease.webhook  # Read again with the lease, so it may no longer want the event.
         columns: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
         if _is_wanted(webhook, feed_position, entry):
-            try:
-                status = self._send(sender, webhook, entry)
-            except SendFailed as error:
-                self._record_failure(lease, entry, error)
-                return False
+            status = self._send(sender, webhook, entry)
             columns["delivered_at"] = clock.now()
             columns["attempts"] = _with_attempt(lease, entry, status)
             _log_delivery(lease.key, entry, status)
-        record_and_release(self._database, lease, columns)
-        return True
+        return columns
 
     def _record_failure(self, lease: Lease, entry: Entry, error: SendFailed) -> None:
         """Schedule a retry or stop the delivery. Logs the failure even if the database is down."""

@@ -258,6 +258,58 @@ def test_second_replica_waits_while_first_one_sends(site: Site, database: Databa
     assert [delivery["position"] for delivery in site.events] == [1, 2]
 
 
+def test_slow_page_keeps_its_lease(site: Site, database: Database) -> None:
+    first, second = (deliverer_of(database, event(1), event(2), event(3)) for _ in range(2))
+    with time_machine.travel(clock.now(), tick=False) as traveller:
+
+        def answer_slowly() -> None:
+            traveller.shift(sender.TOTAL_SECONDS)
+            second.deliver(FEED)
+
+        site.on_request = answer_slowly
+        assert first.deliver(FEED)
+    assert [delivery["position"] for delivery in site.events] == [1, 2, 3]
+    assert place(database).leased_until is None
+
+
+def test_replica_that_has_lost_its_lease_ends_the_page(site: Site, database: Database) -> None:
+    other_lease_ends = clock.now() + 2 * LEASE
+
+    def take_over() -> None:
+        with database.transaction() as session:
+            session.get_one(FeedPosition, FEED).leased_until = other_lease_ends
+
+    site.on_request = take_over
+    assert not deliverer_of(database, event(1), event(2)).deliver(FEED)
+    assert len(site.events) == 1
+    assert place(database).position == 0
+    assert place(database).leased_until == other_lease_ends
+
+
+def test_each_event_is_recorded_before_the_next_in_one_commit(
+    site: Site, database: Database
+) -> None:
+    positions = []
+    site.on_request = lambda: positions.append(place(database).position)
+    commits_before = database.commits
+    assert deliverer_of(database, event(1), event(2), event(3)).deliver(FEED)
+    assert positions == [0, 1, 2]
+    assert database.commits - commits_before == 4  # The first one takes the lease.
+
+
+def test_event_type_that_is_removed_within_a_page_is_not_sent(
+    site: Site, database: Database
+) -> None:
+    def unsubscribe() -> None:
+        with database.transaction() as session:
+            session.get_one(Webhook, "atlas").events = ["campaign.area_assigned.v1"]
+
+    site.on_request = unsubscribe
+    assert deliverer_of(database, event(1), event(2), event(3)).deliver(FEED)
+    assert len(site.events) == 1
+    assert place(database).position == 3
+
+
 def test_replica_with_stale_page_sends_nothing(site: Site, database: Database) -> None:
     def read(*_: object, **__: object) -> Page:
         assert deliverer_of(database, event(1)).deliver(FEED)
@@ -299,6 +351,7 @@ def test_stopping_finishes_only_the_current_event(site: Site, database: Database
     site.on_request = deliverer.stopping.set
     assert not deliverer.deliver(FEED)
     assert place(database).position == 1
+    assert place(database).leased_until is None
     assert len(site.events) == 1
 
 

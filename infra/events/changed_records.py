@@ -57,6 +57,7 @@ def _publish_changes(session: Session) -> None:
     changed: dict[type[Any], set[UUID]] = defaultdict(set)
     for _savepoint, model, ids in session.info.pop(CHANGED, ()):
         changed[model] |= ids
+    events: list[DomainEvent] = []
     for model, (event_of, secret_column) in _ANNOUNCEMENTS.items():
         # The events are sorted, so that their order says nothing about what was done.
         for part in in_chunks(sorted(changed[model]), STATEMENT_ROWS):
@@ -65,6 +66,5 @@ def _publish_changes(session: Session) -> None:
                 secret.update(
                     session.scalars(select(model.id).where(model.id.in_(part), secret_column))
                 )
-            outbox.append(
-                session, *(event_of(record_id) for record_id in part if record_id not in secret)
-            )
+            events += [event_of(record_id) for record_id in part if record_id not in secret]
+    outbox.append(session, *events)

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID, uuid3
 
 import orjson
-from sqlalchemy import JSON, LargeBinary, String, Text, false, select
+from sqlalchemy import JSON, LargeBinary, String, Text, false, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.contracts.recipients import AudienceRequest
@@ -130,4 +130,4 @@ def restored_at(session: Session) -> datetime | None:
 
 def event_cutoff(session: Session) -> datetime:
     """Return when this database was created or restored. No mail is sent about earlier events."""
-    return restored_at(session) or session.scalars(select(FeedHead.created_at)).one()
+    return session.scalars(select(func.coalesce(FeedHead.restored_at, FeedHead.created_at))).one()

@@ -6,14 +6,17 @@ import pytest
 from nameko.containers import ServiceContainer
 from structlog.testing import capture_logs
 
+from infra import config
 from infra.observability import record_log
 from infra.observability.record_log import Record
 from infra.service import timer
 from infra.service.record_log import RecordLog
+from tests.support.databases import new_database
 
 
 def test_job_logs_one_summary_for_its_run(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    new_database(config.load().database("membership"), "membership").close()
     units = ["1281", "1280", "1280"]
 
     class Importer:

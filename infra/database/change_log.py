@@ -21,7 +21,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Connection, String, Text, event
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 
 from infra.core.ids import new_id
 from infra.database.bulk import insert_all, insert_ignore
@@ -222,3 +222,10 @@ def _record_action(session: Session) -> None:
     cursors = session.info.get(_WRITE_CURSORS, ())
     if action.needs_entry and any(cursor.rowcount for cursor in cursors):
         insert_ignore(session, ChangeEntry, [action.as_entry()])
+
+
+@event.listens_for(WriteSession, "after_transaction_end")
+def _release_cursors(session: Session, transaction: SessionTransaction) -> None:
+    """Each cursor holds its whole statement, and `keep_cursor` lives until garbage is collected."""
+    if transaction.parent is None:
+        session.info.get(_WRITE_CURSORS, []).clear()

@@ -16,7 +16,8 @@ from typing import Any, cast
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Result, RowMapping, Update, event, inspect, select, true
-from sqlalchemy.orm import InstrumentedAttribute, Mapper, ORMExecuteState, Session
+from sqlalchemy.orm import InstrumentedAttribute, Mapper, ORMExecuteState, PassiveFlag, Session
+from sqlalchemy.orm.attributes import History, get_history
 
 from infra.database.columns import Base
 from infra.database.engine import WriteSession
@@ -100,9 +101,17 @@ def _note_flushed(session: Session, _context: object) -> None:
 
 
 def _has_new_value(row: Base, columns: frozenset[str]) -> bool:
-    state = inspect(row)
-    assigned = columns - state.unmodified_intersection(columns)
-    return any(state.attrs[name].history.has_changes() for name in assigned)
+    assigned = columns - inspect(row).unmodified_intersection(columns)
+    return any(history_of(row, name).has_changes() for name in assigned)
+
+
+def history_of(row: Base, column: str) -> History:
+    """Return how the column has changed since the last flush.
+
+    `inspect(row).attrs` says the same, but leaves an object for each of the row's columns, in a
+    cycle that only a garbage collection frees.
+    """
+    return get_history(row, column, PassiveFlag.PASSIVE_NO_INITIALIZE)
 
 
 @event.listens_for(WriteSession, "do_orm_execute")

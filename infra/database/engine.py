@@ -110,13 +110,18 @@ class Database:
             self._semaphore.acquire(),
             WriteSession(self._writer, expire_on_commit=False, info=self._info) as session,
         ):
-            with session.begin():
-                yield session
-                writes_despite_shortage = self._writes_despite_shortage(session)
-            if writes_despite_shortage:
-                self._disk.shortage = None  # The commit succeeded, so there is space again.
-            self._note_commit(session)
-            callbacks = self._callbacks_for(session)
+            try:
+                with session.begin():
+                    yield session
+                    writes_despite_shortage = self._writes_despite_shortage(session)
+                if writes_despite_shortage:
+                    self._disk.shortage = None  # The commit succeeded, so there is space again.
+                self._note_commit(session)
+                callbacks = self._callbacks_for(session)
+            finally:
+                # The notes refer to savepoints, which refer to the session. That cycle would keep
+                # all of the transaction's events in memory until a full garbage collection.
+                session.info.clear()
         for callback in callbacks:
             callback()
 

@@ -44,10 +44,11 @@ LOOP_CHECK_SECONDS = 0.5
 SHUTDOWN_TIMEOUT_SECONDS = 8.5
 """How long shutdown waits for work in progress. Supervisors kill after ten seconds."""
 
-GARBAGE_THRESHOLDS = (5000, 1, 200)
+GARBAGE_THRESHOLDS = (5000, 1, 20)
 """Garbage collection thresholds, chosen to keep pauses short.
 
-All requests wait during a collection. Collecting 50,000 new objects can take 120 ms.
+All requests wait during a collection. Collecting 50,000 new objects can take 120 ms. The last
+number makes a full collection due after some 300,000, which bounds the garbage of a long job.
 """
 
 TRACES_TIMEOUT_SECONDS = 1.0

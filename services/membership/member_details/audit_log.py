@@ -15,13 +15,14 @@ from datetime import date, datetime
 from typing import Annotated, Any, Literal, Protocol
 from uuid import UUID
 
-from sqlalchemy import String, inspect, or_, select, update
+from sqlalchemy import String, or_, select, update
 from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.ids import new_id
 from infra.database import Base, UtcDateTime, insert_ignore
 from infra.database.change_log import ActorMixin, ChangeEntry, record_effects
+from infra.database.changes import history_of
 from infra.database.engine import WriteSession
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.events.event import Event
@@ -267,7 +268,7 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
 
     def before(column: str) -> Any:
         """Return the column's value before the flush."""
-        replaced = inspect(member).attrs[column].history.deleted
+        replaced = history_of(member, column).deleted
         return replaced[0] if replaced else getattr(member, column)
 
     if before("left_on") and not member.left_on:

@@ -21,8 +21,11 @@ import orjson
 from infra.core.errors import Unavailable
 from infra.programme.current import PROGRAMME
 
-MAX_MEMORY_BYTES = 320 * 2**20
-"""The memory limit of the process. It leaves room for the service within 512 MB."""
+MAX_MEMORY_BYTES = 384 * 2**20
+"""The memory limit of the process. A register takes 70 MB, and 140 MB for each 100,000 rows.
+
+The process shares a container with its service, whose limit must have room for both.
+"""
 
 MAX_CPU_SECONDS = 600
 WAIT_SECONDS = 0.5

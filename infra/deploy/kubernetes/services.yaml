@@ -102,6 +102,10 @@ items:
                 readinessProbe: {httpGet: {path: /health/ready, port: http}, periodSeconds: 5, timeoutSeconds: 5}
                 # Keep serving until the pod has been removed from the Service's endpoints.
                 lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
+              # Membership and campaign read uploaded files in a second process.
+              resources: &with_reader
+                requests: {cpu: 100m, memory: 256Mi}
+                limits: {memory: 1024Mi}
               env:
                 - *name
                 - &listen {name: SAMTAL_LISTEN_ADDRESS, value: "0.0.0.0:8000"}
@@ -130,7 +134,7 @@ items:
         spec:
           <<: *pod
           initContainers: &migrate [{<<: *container, name: migrate, args: *migrate_args, env: [*name, *service_key]}]
-          containers: [{<<: [*container, *service], env: [*name, *listen, *service_key, *data_key]}]
+          containers: [{<<: [*container, *service], resources: *with_reader, env: [*name, *listen, *service_key, *data_key]}]
           volumes: [*tmp, {name: secrets, secret: {secretName: campaign}}]
   - apiVersion: v1
     kind: Service

@@ -9,7 +9,7 @@ These statements bypass the ORM. Each function therefore tells `changes.py` whic
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from operator import itemgetter
-from typing import Any
+from typing import Any, TypeVar
 
 import orjson
 from sqlalchemy import (
@@ -32,11 +32,23 @@ from infra.database.columns import Base
 Row = Mapping[str, object]
 """A mapping from column name to value."""
 
+Model = TypeVar("Model", bound=Base)
+
 STATEMENT_ROWS = 4000
 """The maximum number of rows per statement.
 
 It limits memory use, because a connection never frees the buffer of its longest statement.
 """
+
+
+def build_unsaved(model: type[Model], **columns: object) -> Model:
+    """Build an instance for `insert_ignore`, without the constructor's slow tracking of changes.
+
+    Assign properties, and columns that have a validator, afterwards.
+    """
+    instance = model()
+    vars(instance).update(columns)
+    return instance
 
 
 def insert_ignore(

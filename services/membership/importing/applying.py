@@ -8,7 +8,6 @@ street, because somebody has edited it. That row is rejected as outdated.
 
 from collections import Counter
 from contextlib import suppress
-from itertools import accumulate
 from uuid import UUID
 
 from sqlalchemy import select
@@ -23,15 +22,12 @@ from services.membership.importing.models import Import
 from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.row_results import WRITING_STATUSES, result_columns, with_result
 from services.membership.importing.rows.appointments import started_roles
+from services.membership.importing.rows.weights import CHUNK_WEIGHT, count_fitting, weight_of
 from services.membership.importing.rows.working_row import WorkingRow
 from services.membership.importing.stored_rows import ImportRow, RowContent, findings_of
 from services.membership.importing.totals import add_row, subtract_row, without_personal_data
 from services.membership.organisation.units import UnitRequest, register_unit
 from services.membership.roles.holders import APPOINT_SCOPE
-
-CHUNK_WEIGHT = 400
-WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
-"""The relative cost of applying a row, by its status in the preview."""
 
 OUTDATED = "The register changed after the preview. Check the member, and import the row again."
 
@@ -65,8 +61,12 @@ def apply_rows(chunk: Chunk) -> None:
     upload.status = "applied"
 
 
-def _apply_previews(chunk: Chunk, previews: list[ImportRow]) -> None:
-    contents = {preview.number: preview.read_content(chunk.vault) for preview in previews}
+def _apply_previews(chunk: Chunk, waiting: list[ImportRow]) -> None:
+    """Apply as many of the waiting rows as fit in a chunk."""
+    read = [preview.read_content(chunk.vault) for preview in waiting]
+    weights = (weight_of(content["values"], content["fields"]) for content in read)
+    previews = waiting[: count_fitting(weights, CHUNK_WEIGHT)]
+    contents = {preview.number: content for preview, content in zip(previews, read, strict=False)}
     statuses = {preview.number: preview.status for preview in previews}
     # Detach the rows, because each savepoint that is rolled back would expire them.
     for preview in previews:
@@ -162,11 +162,9 @@ def _reject_as_outdated(row: WorkingRow) -> None:
 
 
 def next_rows(session: Session, upload: Import) -> list[ImportRow]:
-    """Lock and return the rows of the next chunk that applying the import has to write."""
+    """Lock and return the next rows that applying the import has to write."""
     next_condition = upload.latest_attempt_condition() & (ImportRow.position > upload.rows_done)
     query = select(ImportRow).where(next_condition, ImportRow.status.in_(WRITING_STATUSES))
     # Lock the rows, so that our update cannot restore a row that is being erased.
     query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
-    rows = session.scalars(query).all()
-    weights_so_far = accumulate(WEIGHTS[row.status] for row in rows)
-    return [row for row, weight in zip(rows, weights_so_far, strict=True) if weight <= CHUNK_WEIGHT]
+    return list(session.scalars(query))

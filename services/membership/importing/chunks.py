@@ -60,7 +60,10 @@ class Chunk:
 
 
 def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[WorkingRow]:
-    """Import the rows, which are given by number, and return their results in the same order."""
+    """Import the rows, which are given by number, and return their results in the same order.
+
+    A preview may return only the first rows, and leave the others for the next chunk.
+    """
     upload = chunk.upload
     run = Run(
         chunk.session,
@@ -83,8 +86,7 @@ def import_chunk(chunk: Chunk, contents: Mapping[int, RowContent]) -> list[Worki
         elif row.values.unit and not run.can_access(row.values.unit):
             # The reader has checked the row's unit too, but the unit may have moved since.
             row.reject(Rejected("other_unit", "unit", "Your rights do not reach the unit."))
-    import_rows(run, rows)
-    return rows
+    return import_rows(run, rows)
 
 
 def _doubt_about_new_members(chunk: Chunk) -> Finding | None:

@@ -25,6 +25,7 @@ from services.membership.importing.memory import recall
 from services.membership.importing.pieces import ImportPiece, replace_file
 from services.membership.importing.preview import finish_preview, preview_rows
 from services.membership.importing.recruiters import link_next_recruiters
+from services.membership.importing.rows.weights import CHUNK_WEIGHT
 from services.membership.importing.stopping import fail_import
 from services.membership.importing.totals import add_question
 from services.membership.member_details.vault import Vault
@@ -68,24 +69,27 @@ def _handle_messages(job: ImportJob, messages: Iterator[Message]) -> Iterator[bo
             yield True
         while rows:
             batch = rows[:batch_size]
-            rows = rows[batch_size:]
+            count = len(batch)
             # If the service was restarted, the reader repeats rows that are already stored.
             is_stored = rows_received + len(batch) <= job.snapshot.rows_done
             if not is_stored:
                 started = time.monotonic()
-                _preview_batch(job, batch, rows_before=rows_received)
-                rows_per_second = len(batch) / (time.monotonic() - started)
-                batch_size = max(int(rows_per_second * PREVIEW_SECONDS), MIN_PREVIEW_ROWS)
-            rows_received += len(batch)
+                count = _preview_batch(job, batch, rows_before=rows_received)
+                rows_in_time = int(count / (time.monotonic() - started) * PREVIEW_SECONDS)
+                batch_size = min(max(rows_in_time, MIN_PREVIEW_ROWS), CHUNK_WEIGHT)
+            rows = rows[count:]
+            rows_received += count
             yield True
 
 
-def _preview_batch(job: ImportJob, batch: list[dict[str, Any]], rows_before: int) -> None:
+def _preview_batch(job: ImportJob, batch: list[dict[str, Any]], rows_before: int) -> int:
+    """Preview the batch, or as much as fits in a chunk. Returns how many of its rows are done."""
     with job.open_chunk() as chunk:
         # If the batch has rows 101 to 150, and another replica has stored 120, skip 20.
         already_stored = chunk.upload.rows_done - rows_before
         if new_rows := batch[already_stored:]:
             preview_rows(chunk, new_rows)
+        return min(chunk.upload.rows_done - rows_before, len(batch))
 
 
 def _link_recruiters(job: ImportJob) -> bool:

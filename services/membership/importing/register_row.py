@@ -97,6 +97,10 @@ class RegisterRow(MemberPatch):
     def has_key(self) -> bool:
         return any(getattr(self, name) for name in MEMBER_KEYS)
 
+    @property
+    def has_row_only_fields(self) -> bool:
+        return any(getattr(self, name) for name in ROW_ONLY_FIELDS)
+
     def check_has_begun(self) -> None:
         """Raise Rejected if the membership begins on a future day."""
         if first_day(self.joined_on) > clock.today():

@@ -109,7 +109,7 @@ def test_preview_changes_nothing_and_equals_the_result(
 
 
 def test_restarted_and_parallel_jobs_count_each_row_once(database: Database, vault: Vault) -> None:
-    upload = Upload(database, vault, *(line(str(number)) for number in range(9)))
+    upload = Upload(database, vault, *(line(str(number)) for number in range(1, 10)))
     upload.start_preview()
 
     # One preview job is killed after a step, and two others take turns to finish.
@@ -128,6 +128,40 @@ def test_restarted_and_parallel_jobs_count_each_row_once(database: Database, vau
     upload.jobs = replace(upload.jobs, tree=VersionCache(load_tree))
     assert upload.apply().statuses == ["created"] * 9
     assert count_members(database) == 9
+
+
+def test_preview_leaves_heavy_rows_for_later_chunks(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(reader, "CHUNK_ROWS", 500)
+    numbers = [str(number) for number in range(1, 41)]
+    for number in numbers:
+        seed_member(database, vault, member_number=number, name="Åsa Ek")
+    upload = Upload(database, vault, *(line(number, left="2025-01-01") for number in numbers))
+    upload.start_preview()
+    steps = upload.jobs.read_steps()
+
+    next(steps)
+    assert upload.state.rows_done == 25
+
+    list(steps)
+    assert upload.statuses == ["ended"] * 40
+    assert [row.number for row in upload.rows] == list(range(2, 42))
+
+
+@pytest.mark.parametrize(
+    ("change", "rows_in_chunk"),
+    [({"paid": f"{clock.today().year}-12-31"}, 4), ({"name": "Åsa Berg"}, 1)],
+)
+def test_chunk_has_more_payments_than_other_changes(
+    database: Database, vault: Vault, change: dict[str, str], rows_in_chunk: int
+) -> None:
+    for number in "12345":
+        seed_member(database, vault, member_number=number, name="Åsa Ek")
+    upload = Upload(database, vault, *(line(number, **change) for number in "12345")).preview()
+    upload.start_applying()
+    upload.jobs.apply_step()
+    assert upload.state.rows_done == rows_in_chunk
 
 
 def test_row_is_compared_again_when_it_is_applied(database: Database, vault: Vault) -> None:
@@ -195,7 +229,7 @@ def test_stopped_import_lists_only_applied_rows(
     database: Database, vault: Vault, cause: str
 ) -> None:
     caller, role_id = appoint(database, vault, "registrar")
-    upload = Upload(database, vault, *(line(str(n)) for n in range(6)), caller=caller).preview()
+    upload = Upload(database, vault, *map(line, "123456"), caller=caller).preview()
     upload.start_applying()
     upload.jobs.apply_step()
     with upload.open() as (session, stored):

@@ -82,9 +82,22 @@ def _apply_rules(run: Run, rows: list[WorkingRow], matches: Matches) -> list[Wor
 def create_members(run: Run, rows: list[WorkingRow]) -> None:
     memberships = [row.new_membership for row in rows if row.new_membership]
     if run.is_preview:
-        # The later stages need the members, but not their events or their search index.
-        insert_ignore(run.session, Member, [new.member for new in memberships])
+        insert_ignore(run.session, Member, _needed_in_preview(rows))
     elif memberships:
         store_new_memberships(run.session, run.vault, memberships)
         for row in rows:
             row.member_id = row.member.id
+
+
+def _needed_in_preview(rows: list[WorkingRow]) -> list[Member]:
+    """Return the new members that the later stages must find in the database.
+
+    Those are the members who get more than a record, such as a role. But if a row changes an
+    existing member, the register looks for a duplicate among all of them.
+    """
+    has_changes = any(row.fields for row in rows)
+    return [
+        row.member
+        for row in rows
+        if row.new_membership and (has_changes or row.values.has_row_only_fields)
+    ]

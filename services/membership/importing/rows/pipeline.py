@@ -11,27 +11,44 @@ from services.membership.importing.rows.matching import match_members
 from services.membership.importing.rows.new_members import check_newcomers, create_members
 from services.membership.importing.rows.retired_rows import import_retired_row
 from services.membership.importing.rows.updates import compare_members, flush_renewals, write_row
+from services.membership.importing.rows.weights import CHUNK_WEIGHT, count_fitting, weight_of
 from services.membership.importing.rows.wishes import grant_exemption, store_wishes
 from services.membership.importing.rows.working_row import Run, WorkingRow, accepted
 from services.membership.member_details.identities import lock_identities
 from services.membership.register.merging.payments import store_own_payments
 
 
-def import_rows(run: Run, rows: list[WorkingRow]) -> None:
-    """Import the rows, and leave each row's result in it. After a preview, roll back."""
+def import_rows(run: Run, rows: list[WorkingRow]) -> list[WorkingRow]:
+    """Import the rows, and return them with their results. After a preview, roll back.
+
+    A preview learns only here how heavy the rows are, and returns as many as fit in a chunk.
+    """
     lock_identities(run.session)
     if run.is_fees_only:
         match_payers(run, accepted(rows))
     else:
         matches = match_members(run, accepted(rows))
         check_newcomers(run, [row for row in accepted(rows) if not row.member_id], matches)
-    retired_rows = [row for row in accepted(rows) if _is_retired(row)]
-    rows = [row for row in rows if not _is_retired(row)]
-    paid_days = _paid_days(accepted(rows))
-    compare_members(run, [row for row in accepted(rows) if row.member_id])
-    _reject_repeats(run, accepted(rows))
+    unmerged_rows = [row for row in accepted(rows) if not _is_retired(row)]
+    paid_days = _paid_days(unmerged_rows)
+    compare_members(run, [row for row in unmerged_rows if row.member_id])
+    _reject_repeats(run, accepted(unmerged_rows))
+    if run.is_preview:
+        rows = rows[: count_fitting(map(_weight_of_row, rows), CHUNK_WEIGHT)]
 
     # The stages above write nothing, and from here on no two rows have the same member.
+    retired_rows = [row for row in accepted(rows) if _is_retired(row)]
+    _write_rows(run, [row for row in rows if not _is_retired(row)], paid_days)
+    for row in retired_rows:
+        import_retired_row(run, row)
+    return rows
+
+
+def _weight_of_row(row: WorkingRow) -> int:
+    return 1 if row.status == "rejected" else weight_of(vars(row.values), row.fields)
+
+
+def _write_rows(run: Run, rows: list[WorkingRow], paid_days: dict[UUID, date]) -> None:
     create_members(run, accepted(rows))
     for row in accepted(rows):
         write_row(run, row)
@@ -41,8 +58,6 @@ def import_rows(run: Run, rows: list[WorkingRow]) -> None:
         grant_exemption(run, row)
     store_wishes(run, accepted(rows))
     _store_payments(run, accepted(rows), paid_days)
-    for row in retired_rows:
-        import_retired_row(run, row)
 
 
 def _is_retired(row: WorkingRow) -> bool:

@@ -21,6 +21,7 @@ from services.membership.importing.rows.changes import apply_row, find_changes
 from services.membership.importing.rows.first_chair import is_unmatched_first_chair
 from services.membership.importing.rows.repairs import complete_departure, drop_faulty_cells
 from services.membership.importing.rows.stale_cells import drop_stale_cells
+from services.membership.importing.rows.weights import RENEWAL
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.fee_payments import record_payment
@@ -92,7 +93,7 @@ def _write_changes(run: Run, row: WorkingRow) -> None:
     The loop ends, because `drop_faulty_cells` either removes a cell or rejects the row.
     """
     while row.status != "rejected":
-        is_renewal = row.fields == ["paid_until"] and row.values.paid_until
+        is_renewal = row.fields == RENEWAL and row.values.paid_until
         try:
             # The row of the chair from `samtal setup` must also mark that chair as imported.
             if is_renewal and not is_unmatched_first_chair(row.member):

@@ -202,7 +202,7 @@ def _parameter_batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
         return
     for start in range(0, len(rows), STATEMENT_ROWS):
         batch = rows[start : start + STATEMENT_ROWS]
-        yield {"rows": orjson.dumps(batch, default=_bytea_literal).decode()}
+        yield {"json_rows": orjson.dumps(batch, default=_bytea_literal).decode()}
 
 
 def _bytea_literal(value: Any) -> str:

@@ -1,6 +1,6 @@
 """Builds the SQL statements of `bulk.py`, once for each table and set of columns.
 
-SQLite runs a statement once for each row. PostgreSQL gets all rows in the JSON parameter `rows`,
+SQLite runs a statement once for each row. PostgreSQL gets all rows in the parameter `json_rows`,
 such as `[{"id": 1, "unit": "1280"}, {"id": 2, "unit": "0180"}]`, which it unpacks into a table.
 
 The statements use Core tables, because mapped classes double the time of a transaction.
@@ -99,9 +99,9 @@ def primary_key_names(model: type[Base]) -> list[str]:
 
 
 def _from_json(model: type[Base], sent_columns: Sequence[str]) -> TableValuedAlias:
-    """Return a table expression over the JSON bind parameter `rows`."""
+    """Return a table expression over the bind parameter `json_rows`."""
     columns = [column(name, _table(model).c[name].type) for name in sent_columns]
-    rows = func.json_to_recordset(bindparam("rows", type_=Text))
+    rows = func.json_to_recordset(bindparam("json_rows", type_=Text))
     return rows.table_valued(*columns).render_derived("new", with_types=True)
 
 

@@ -38,11 +38,13 @@ class Kept(Base):
     sealed: Mapped[bytes]
     words: Mapped[list[str]] = mapped_column(JSON)
     note: Mapped[str | None]
+    rows: Mapped[int]  # No bind parameter of an UPDATE may have the name of a column.
 
 
 ROW: dict[str, Any] = {
     "name": "Åsa \"citat\" \\ 'fnutt' {a,b} NULL \n\t\x01 🙂",
     "number": 2**31 - 1,
+    "rows": 3,
     "flag": True,
     "share": 0.1,
     "id": UUID("0190c1a2-0000-7000-8000-000000000001"),

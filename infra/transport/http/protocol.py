@@ -10,21 +10,22 @@ from nameko.web.server import HttpOnlyProtocol
 from infra.core.errors import Malformed, Problem, TooLarge
 from infra.formats import json
 
+MAX_LINE_BYTES = wsgi.MAX_HEADER_LINE
 MAX_CHUNK_LINE_BYTES = 1000
 
-URL_TOO_LONG = f"The URL is longer than {wsgi.MAX_REQUEST_LINE} bytes. Ask for less at a time."
+URL_TOO_LONG = f"The URL is longer than {MAX_LINE_BYTES} bytes. Ask for less at a time."
 HEADERS_TOO_LARGE = (
-    f"A header is longer than {wsgi.MAX_HEADER_LINE} bytes, or there are too many. Send less."
+    f"A header is longer than {MAX_LINE_BYTES} bytes, or there are too many. Send less."
 )
 NOT_HTTP = "The request line is not valid HTTP/1.1. Percent-encode the URL."
 WRONG_LENGTH = "Content-Length must be a number of bytes, and cannot go with Transfer-Encoding."
 
 
 class BoundedLines(io.BufferedReader):
-    """Limits line lengths in a chunked request body, which eventlet would buffer endlessly."""
+    """Limits line lengths, also in a chunked body, which eventlet would buffer endlessly."""
 
     def readline(self, size: int | None = None, /) -> bytes:
-        line = super().readline(MAX_CHUNK_LINE_BYTES if size is None else size)
+        line = super().readline(MAX_CHUNK_LINE_BYTES if size is None else min(size, MAX_LINE_BYTES))
         if size is None and len(line) == MAX_CHUNK_LINE_BYTES:
             # Further reads would mistake the rest of the line for data.
             self.close()
@@ -44,15 +45,11 @@ class GuardedProtocol(HttpOnlyProtocol):
     def log_message(self, *_: Any) -> None:
         """Do nothing. Python would print malformed request lines, which can hold personal data."""
 
-    def _read_request_line(self) -> Any:
-        line = super()._read_request_line()
-        if len(line) >= wsgi.MAX_REQUEST_LINE:
-            self._refuse(HTTPStatus.REQUEST_URI_TOO_LONG, TooLarge(URL_TOO_LONG))
-            return b""
-        return line
-
     def parse_request(self) -> bool:
         """Read the headers, and return False if the request has been refused."""
+        if len(self.raw_requestline) >= MAX_LINE_BYTES:
+            self._refuse(HTTPStatus.REQUEST_URI_TOO_LONG, TooLarge(URL_TOO_LONG))
+            return False
         try:
             if not super().parse_request():
                 return False

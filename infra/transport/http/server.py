@@ -13,7 +13,7 @@ from nameko.web.server import WebServer
 
 from infra.transport.http import embedded_gateway
 from infra.transport.http.application import Application
-from infra.transport.http.protocol import GuardedProtocol
+from infra.transport.http.protocol import MAX_LINE_BYTES, GuardedProtocol
 from infra.transport.workers import Resources
 
 LISTEN_BACKLOG = 1024
@@ -63,6 +63,8 @@ class HttpServer(WebServer):
             sock.getsockname(),
             wsgi_app,
             protocol=GuardedProtocol,
+            # No line reaches this limit, at which eventlet would refuse without a body.
+            url_length_limit=MAX_LINE_BYTES + 1,
             log_output=False,
             # In debug mode, eventlet would send tracebacks to the client.
             debug=False,

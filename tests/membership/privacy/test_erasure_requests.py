@@ -168,10 +168,10 @@ def test_request_follows_a_merge_only_into_a_former_member(do: Changes, set_day:
 def test_job_finds_the_copies_that_the_highest_officer_would_find(
     do: Changes, set_day: SetDay, units: list[str], is_erased: list[bool]
 ) -> None:
-    member_id = former_member(do, email="vera@example.se")
+    vera = {"name": "Vera Lind", "email": "vera@example.se"}
+    member_id = former_member(do, **vera)
     prospects = [
-        create_prospect(do.database, do.vault, unit=unit, email="vera@example.se").id
-        for unit in ("1280", "0180")
+        create_prospect(do.database, do.vault, unit=unit, **vera).id for unit in ("1280", "0180")
     ]
     for unit in units:
         ask(do, member_id, unit)

@@ -31,7 +31,7 @@ from services.membership.privacy.erasure import erase_records
 from services.membership.register.erasure_wait import ERASURE_WAIT_START
 from services.membership.register.merging.snapshots import MergeDetails
 
-MEMBERS_PER_BATCH = 10
+MEMBERS_PER_BATCH = 5
 """Batches are small, because every registration waits for the lock that an erasure holds."""
 
 MAX_WAIT_FOR_IMPORTS = timedelta(days=30)

@@ -77,7 +77,8 @@ def delete_prospect(session: Session, prospect_id: UUID) -> None:
 def erase_prospects(session: Session, member_id: UUID) -> None:
     """Erase the member's earlier prospect records."""
     became_member = select(Prospect.id).where(Prospect.member_id == member_id)
-    _erase(session, session.scalars(became_member).all())
+    if prospect_ids := session.scalars(became_member).all():
+        _erase(session, prospect_ids)
 
 
 def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccessCheck) -> None:
@@ -86,8 +87,12 @@ def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccess
     The list of people to contact hides prospects who match a member. Without this deletion, they
     would reappear in the list once the member is erased.
     """
+    email = select(Member.email_index).filter_by(id=member_id).scalar_subquery()
+    phone = select(Member.phone_index).filter_by(id=member_id).scalar_subquery()
     query = select(Prospect.id, Prospect.unit).where(
-        same_as_member_condition(Member.id == member_id)
+        # The first condition is redundant, but spares the database from trying every prospect.
+        (Prospect.email_index == email) | (Prospect.phone_index == phone),
+        same_as_member_condition(Member.id == member_id),
     )
     prospects = [row.id for row in session.execute(query) if can_access(row.unit)]
     _erase(session, prospects, status=DELETED)

@@ -124,7 +124,6 @@ def erase_contact_addresses(session: Session, member: Member, can_access: UnitAc
     A unit keeps the address if one of its current members has it too, except if the erased member
     is pseudonymised, and may be in danger.
     """
-    tree = load_tree(session)
     is_pseudonymised = member.status == "member"
     sharers = (
         select(Member.unit)
@@ -133,6 +132,7 @@ def erase_contact_addresses(session: Session, member: Member, can_access: UnitAc
     )
     units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
     for unit in filter(can_access, units.all()):
+        tree = load_tree(session)
         sharers_units = session.scalars(sharers).all()
         if is_pseudonymised or not any(tree.within(home, unit) for home in sharers_units):
             delete_contact_address(session, unit)

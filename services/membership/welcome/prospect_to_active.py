@@ -9,13 +9,16 @@ their steps, so those steps are first added to the anonymous counts in `ErasedSt
 
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
 from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
+    Select,
     String,
     Subquery,
+    bindparam,
     exists,
     extract,
     func,
@@ -27,8 +30,7 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra.database import Base, increment_all
 from infra.database.queries import subtree_condition
-from infra.domain.organisation.units import load_tree
-from infra.programme.tree import ROOT, Tree
+from infra.programme.tree import Tree
 from infra.validation.fields import QueryInt, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
@@ -96,33 +98,40 @@ def keep_step_counts(session: Session, member_id: UUID) -> None:
         select(Member.joined_on).filter_by(id=member_id),
         select(PastMembership.joined_on).filter_by(member_id=member_id),
     )
-    tree = load_tree(session)
     for year in {day.year for day in session.scalars(days)}:
-        memberships = _new_memberships(tree, ROOT, year)
-        step_columns = [
-            step_condition.label(step)
-            for step, step_condition in _step_conditions(memberships).items()
-        ]
-        query = select(memberships.c.unit, *step_columns).where(
-            memberships.c.id == member_id, ~memberships.c.imported
-        )
-        for membership in session.execute(query).mappings().all():
-            taken_steps = [column.name for column in step_columns if membership[column.name]]
+        memberships = session.execute(_select_steps(year), {"member_id": member_id})
+        for membership in memberships.all():
+            steps = membership._asdict()
+            unit = steps.pop("unit")
             rows = [
-                {"year": year, "unit": membership["unit"], "step": step, "count": 1}
-                for step in taken_steps
+                {"year": year, "unit": unit, "step": step, "count": 1}
+                for step, is_taken in steps.items()
+                if is_taken
             ]
             increment_all(session, ErasedStep, rows, "count")
 
 
+# Cached, because building the statement takes longer than running it.
+@cache
+def _select_steps(year: int) -> Select[*tuple[Any, ...]]:
+    """Select the `unit` that `member_id` joined that year, and whether they took each step."""
+    memberships = _new_memberships(year)
+    steps = [condition.label(step) for step, condition in _step_conditions(memberships).items()]
+    return select(memberships.c.unit, *steps).where(
+        memberships.c.id == bindparam("member_id"), ~memberships.c.imported
+    )
+
+
 def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
-    memberships = _new_memberships(tree, unit, year)
+    memberships = _new_memberships(year)
+    in_unit_condition = subtree_condition(memberships.c.unit, tree, unit)
     counts = [
         func.count().filter(step_condition).label(name)
         for name, step_condition in _step_conditions(memberships).items()
     ]
     query = select(func.count().label("joined"), *counts).where(~memberships.c.imported)
-    steps = session.execute(query).one()._asdict()
+    steps = session.execute(query.where(in_unit_condition)).one()._asdict()
+    imported = select(func.count()).where(memberships.c.imported, in_unit_condition)
     erased = select(ErasedStep).where(
         ErasedStep.year == year, subtree_condition(ErasedStep.unit, tree, unit)
     )
@@ -133,12 +142,12 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
         unit=unit,
         year=year,
         steps=PathSteps(prospects=prospects, **steps),
-        imported=session.execute(select(func.count()).where(memberships.c.imported)).scalar_one(),
+        imported=session.execute(imported).scalar_one(),
     )
 
 
-def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
-    """Select (id, unit, joined_on, imported) of the memberships that began in the unit that year.
+def _new_memberships(year: int) -> Subquery:
+    """Select (id, unit, joined_on, imported) of the memberships that began that year.
 
     As in the recruitment goal, a membership is not new if the person's previous one ended in the
     same year. For example, Bo joins in February, leaves in May and rejoins in October. Only the
@@ -154,7 +163,6 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
         Member.id, Member.joined_unit.label("unit"), Member.joined_on, _imported_condition(Member)
     ).where(
         counted_condition,
-        subtree_condition(Member.joined_unit, tree, unit),
         Member.joined_on.between(first, last),
         or_(Member.previous_left_on.is_(None), Member.previous_left_on < first),
     )
@@ -169,8 +177,7 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     past_memberships = (
         select(past.member_id, past.unit, past.joined_on, _imported_condition(past))
         .join(Member, Member.id == past.member_id)
-        .where(counted_condition, subtree_condition(past.unit, tree, unit))
-        .where(past.joined_on.between(first, last), ~left_same_year_condition)
+        .where(counted_condition, past.joined_on.between(first, last), ~left_same_year_condition)
     )
     return union_all(latest_memberships, past_memberships).subquery()
 

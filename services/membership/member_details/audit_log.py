@@ -250,6 +250,16 @@ def without_fee_effects(session: Session) -> Iterator[None]:
         del session.info[_MOVES_FEES]
 
 
+def record_moves(
+    session: Session, member_ids: Iterable[UUID], from_unit: str, to_unit: str
+) -> None:
+    """Record transfers that a statement has made. Only those of a flush are recorded unasked."""
+    effects: list[tuple[str, Effect, str]] = []
+    for member_id in map(str, member_ids):
+        effects += [(member_id, "moved_out", from_unit), (member_id, "moved_in", to_unit)]
+    record_effects(session, effects)
+
+
 @listens_for(WriteSession, "after_flush")
 def _record_memberships(session: Session, _context: object) -> None:
     """Record each changed membership, whichever route, file or job has changed it."""

@@ -3,22 +3,25 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, func, select, update
+from sqlalchemy import Row, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, invalid
+from infra.database import insert_all
 from infra.domain.organisation.units import Unit, load_tree
 from infra.events import outbox
+from infra.events.versions import may_be_outdated
 from infra.localisation import clock
 from infra.programme.tree import Tree, check_open_unit
 from infra.validation.fields import UnitCode
-from infra.validation.schema import from_attributes
 from services.membership.events import MembershipEvent
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Petition
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.member_details.audit_log import record_moves
 from services.membership.member_details.erased_people import ErasedIndex
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.member import Member
@@ -41,6 +44,9 @@ from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
 MEMBERS_PER_PART = 500
+
+LockedMember = Row[UUID, int | None]
+"""A member's id and `event_revision`."""
 
 _HOLDER_CONDITION = OFFICER_CONDITION | exists().where(
     HeldRole.member_id == Member.id, HeldRole.ended_on.is_(None)
@@ -97,7 +103,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     today = clock.today()
     tree = load_tree(session)
     members = _lock_members(session, unit.code)
-    holders = _lock_members(session, unit.code, _HOLDER_CONDITION)
+    holders = _load_holders(session, unit.code)
     # Only a caller who could appoint an officer may move them. Check that first, because the check
     # looks at the officer's roles, which are about to end.
     for holder in holders:
@@ -106,7 +112,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
         if tree.check_known(child).open:
             update_unit(session, get_unit(session, child), today, parent=into)
     for part in in_chunks(members, MEMBERS_PER_PART):
-        _transfer(session, part, into, today)
+        _transfer(session, part, unit.code, into, today)
     _move_former_records(session, unit.code, into, today)
     for holder in holders:
         _end_roles_left_behind(session, tree, holder, into, today)
@@ -120,11 +126,15 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     outbox.append(session, UnitMerged(code=unit.code, into=into, merged_on=today))
 
 
-def _lock_members(
-    session: Session, unit: str, *conditions: ColumnElement[bool]
-) -> Sequence[Member]:
-    query = select(Member).where(Member.unit == unit, Member.current_condition(), *conditions)
-    return session.scalars(query.order_by(Member.id).with_for_update()).all()
+def _lock_members(session: Session, unit: str) -> Sequence[LockedMember]:
+    query = select(Member.id, Member.event_revision).filter_by(unit=unit)
+    query = query.where(Member.current_condition())
+    return session.execute(query.order_by(Member.id).with_for_update()).all()
+
+
+def _load_holders(session: Session, unit: str) -> Sequence[Member]:
+    query = select(Member).where(Member.unit == unit, Member.current_condition(), _HOLDER_CONDITION)
+    return session.scalars(query.order_by(Member.id)).all()
 
 
 def _end_roles_left_behind(
@@ -141,12 +151,25 @@ def _end_mentorships_in(session: Session, unit: str, on: date) -> None:
     end_mentorships(session, session.scalars(query.with_for_update()).all(), on)
 
 
-def _transfer(session: Session, members: Sequence[Member], into: str, on: date) -> None:
+def _transfer(
+    session: Session, members: Sequence[LockedMember], code: str, into: str, on: date
+) -> None:
+    """Move current members to `into`, and publish their transfers."""
     events = []
-    for member in members:
-        republish_if_outdated(session, member)
-        transfer = _move_record(session, member, into, on)
-        events.append(from_attributes(MemberTransferred, transfer, revision=member.event_revision))
+    for member_id, revision in members:
+        event_revision = revision
+        if may_be_outdated(session, revision):
+            member = session.get_one(Member, member_id)
+            republish_if_outdated(session, member)
+            event_revision = member.event_revision
+        events.append(
+            MemberTransferred(
+                member_id=member_id, from_unit=code, to_unit=into, on=on, revision=event_revision
+            )
+        )
+    member_ids = [event.member_id for event in events]
+    _move_records(session, member_ids, code, into, on)
+    record_moves(session, member_ids, code, into)
     outbox.append(session, *events)
 
 
@@ -157,22 +180,29 @@ def _move_former_records(session: Session, code: str, into: str, on: date) -> No
     These transfers have no events, because a transfer after a departure does not count.
     """
     former_condition = (Member.unit == code) & Member.status.in_(("left", "merged"))
-    query = select(Member).where(former_condition).order_by(Member.id).with_for_update()
-    for member in session.scalars(query).all():
-        if member.status == "left" and member.left_on == on:
+    query = select(Member.id, Member.status, Member.left_on).where(former_condition)
+    records = session.execute(query.order_by(Member.id).with_for_update()).all()
+    earlier_ids = []
+    for member_id, status, left_on in records:
+        if status == "left" and left_on == on:
             # Had today's departure been recorded after the units merged, it would count for `into`.
             # Publish it again for `into`, so that the order of recording does not matter.
-            with republishing_history(session, member):
-                _move_record(session, member, into, on)
+            with republishing_history(session, session.get_one(Member, member_id)):
+                _move_records(session, [member_id], code, into, on)
         else:
-            _move_record(session, member, into, on)
+            earlier_ids.append(member_id)
+    for part in in_chunks(earlier_ids, MEMBERS_PER_PART):
+        _move_records(session, part, code, into, on)
+    record_moves(session, [row.id for row in records if row.status == "left"], code, into)
 
 
-def _move_record(session: Session, member: Member, into: str, on: date) -> Transfer:
-    transfer = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
-    session.add(transfer)
-    member.unit = into
-    return transfer
+def _move_records(
+    session: Session, member_ids: Sequence[UUID], code: str, into: str, on: date
+) -> None:
+    """Move locked records without loading them, since every registration waits for the merge."""
+    transfer = {"from_unit": code, "to_unit": into, "on": on}
+    insert_all(session, Transfer, [{"member_id": key, **transfer} for key in member_ids])
+    session.execute(update(Member).where(Member.id.in_(member_ids)).values(unit=into))
 
 
 def _move_prospects(session: Session, code: str, into: str) -> None:

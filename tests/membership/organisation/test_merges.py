@@ -10,7 +10,9 @@ from sqlalchemy import select
 from infra.contracts.recipients import AudienceRequest, AuthorityRequest
 from infra.core.errors import Conflict, Forbidden, Invalid
 from infra.database import Database
+from infra.database.change_log import Action, ChangeEntry, recording
 from infra.domain.organisation.units import load_tree
+from infra.events.versions import raise_floor
 from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
@@ -62,6 +64,36 @@ def test_merge_moves_members_prospects_and_children(small_database: Database, va
     assert tree.check_known("0001").open is False
     names = [name for name, _ in published_events(small_database)]
     assert names == ["unit_changed", "member_transferred", "unit_changed", "unit_merged"]
+
+
+def test_merge_logs_the_move_of_each_current_and_former_member(
+    small_database: Database, vault: Vault
+) -> None:
+    current, former = (seed_member(small_database, vault, unit="0001") for _ in range(2))
+    leave(small_database, former, clock.today() - timedelta(days=1))
+
+    with recording(Action("merge_unit", "operator", "SE", is_person=False)):
+        merge(small_database, "0001", "0003")
+
+    with small_database.read_only() as session:
+        for member_id in (current, former):
+            query = select(ChangeEntry.effect, ChangeEntry.unit).filter_by(record=str(member_id))
+            assert dict(session.execute(query).all()) == {"moved_out": "0001", "moved_in": "0003"}
+
+
+def test_merge_after_a_failover_publishes_the_transfer_with_a_higher_revision(
+    small_database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(small_database, vault, unit="0001")
+    with small_database.transaction() as session:
+        raise_floor(session)
+
+    merge(small_database, "0001", "0003")
+
+    events = dict(published_events(small_database))
+    revision = stored_member(small_database, member_id).event_revision
+    assert "membership_voided" in events
+    assert events["member_transferred"]["revision"] == revision
 
 
 def test_audience_since_a_day_has_the_members_of_a_merged_unit(

@@ -64,10 +64,12 @@ EVENT_COLUMNS = ("event_id", "name", "time", "body")
 LOCK_HEAD = select(HEAD.c.head, HEAD.c.partitioned_until).with_for_update()
 
 # This is a single statement for speed. While the relay waits for a statement's answer, requests get
-# the processor, so under load every further statement would delay the events.
+# the processor, so under load every further statement would delay the events. The ids are an
+# array, because the statistics say that the outbox is empty. With IN, PostgreSQL would therefore
+# run the subquery again for each row.
 MOVE_TO_FEED = text("""
 WITH moved AS (
-    DELETE FROM outbox WHERE id IN (SELECT id FROM outbox ORDER BY id LIMIT :limit)
+    DELETE FROM outbox WHERE id = ANY(ARRAY(SELECT id FROM outbox ORDER BY id LIMIT :limit))
     RETURNING id, event_id, name, time, body
 ), placed AS (
     INSERT INTO feed (position, event_id, name, time, body)

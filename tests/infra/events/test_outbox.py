@@ -6,7 +6,7 @@ from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
-from sqlalchemy import func, select, update
+from sqlalchemy import func, select, text, update
 from structlog.testing import capture_logs
 
 from infra.core.errors import TooLarge
@@ -19,6 +19,7 @@ from infra.localisation import clock
 from infra.security.context import Context, use_context
 from tests.infra.events.feeds import append, sequence, tables
 from tests.infra.samples import ThingHappened, ThingUntold, published
+from tests.support.query_cost import rows_read
 
 
 def test_event_of_rolled_back_transaction_is_not_published(database: Database) -> None:
@@ -122,6 +123,18 @@ def test_sequencing_moves_events_from_outbox_to_feed(database: Database) -> None
     with database.read_only() as session:
         assert session.scalar(select(func.count()).select_from(OutboxRow)) == 0
         assert session.scalar(select(func.count()).select_from(FeedRow)) == 3
+
+
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+def test_sequencing_stays_cheap_after_statistics_of_empty_outbox(database: Database) -> None:
+    numbers = range(200)
+    append(database, *numbers)
+    sequence(database)
+    with database.transaction() as session:
+        session.execute(text("ANALYZE outbox"))
+    append(database, *numbers)
+
+    assert rows_read(database, outbox.sequence) < 10 * len(numbers)
 
 
 def test_event_carries_correlation_and_trace_ids_of_its_request(database: Database) -> None:

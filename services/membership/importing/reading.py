@@ -17,6 +17,7 @@ from typing import Any
 
 from infra.domain.file_parts import read_pieces
 from infra.programme.tree import ROOT
+from services.membership.importing.absences import count_absent
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.details import chosen_columns, left_out_columns
 from services.membership.importing.files.reader import NO_TABLE, Describe, Task, Validate
@@ -52,8 +53,11 @@ def read_file(job: ImportJob, run_reader: RunReader) -> Iterator[bool]:
     if job.snapshot.status == "previewing":
         while _link_recruiters(job):
             yield True
+        # This reads the whole register, so it must not hold the lock that registrations wait for.
+        with job.database.read_only() as session:
+            absent, missing = count_absent(session, job.tree.get(session), job.snapshot)
         with job.open_chunk() as chunk:
-            finish_preview(chunk)
+            finish_preview(chunk, absent=absent, missing=missing)
 
 
 def _handle_messages(job: ImportJob, messages: Iterator[Message]) -> Iterator[bool]:

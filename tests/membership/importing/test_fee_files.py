@@ -366,3 +366,17 @@ def test_renewals_cost_few_statements_for_each_row(any_database: Database, vault
         assert sum(statements) / count < 0.75
         assert upload.state.counts.changed == count
         assert read(do, upload.rows[1].member_id, "paid_until") == [end - timedelta(1)]
+
+
+def test_preview_of_a_renewal_updates_no_member(do: Changes) -> None:
+    import_rows(do, [row(0, paid_until=None)])
+    statements: list[str] = []
+
+    def note(statement: str, **_: object) -> None:
+        statements.append(statement)
+
+    event.listen(do.database.engine, "before_cursor_execute", note, named=True)
+    upload = preview_rows(do, [row(0, paid_until=THIS_YEAR)])
+
+    assert upload.statuses == ["changed"]
+    assert not [statement for statement in statements if statement.startswith("UPDATE member ")]

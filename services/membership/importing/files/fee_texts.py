@@ -5,6 +5,7 @@
 
 import re
 from enum import Enum, auto
+from functools import lru_cache
 from typing import Literal
 
 from infra.localisation import clock
@@ -26,6 +27,7 @@ class CellKind(Enum):
     UNSPECIFIED = auto()
 
 
+@lru_cache(maxsize=1024)
 def kind_of_fee_cell(text: str, header: str) -> CellKind:
     if WORDS["until"].search(fold_header(header)) or end_of_period(text):
         return CellKind.PERIOD_END
@@ -40,6 +42,7 @@ def end_of_period(text: str) -> str | None:
     return parts[1] if is_period else None
 
 
+@lru_cache(maxsize=1024)
 def latest_in(text: str, kind: CellKind) -> str:
     """Shorten a period to its end, and a list of years such as "2024, 2025" to the latest."""
     years: list[str] = YEARS.findall(text)
@@ -56,6 +59,7 @@ def is_positive(amount: str) -> bool:
     return bool(re.search("[1-9]", amount)) and not WORDS["negative"].search(amount)
 
 
+@lru_cache(maxsize=1024)
 def year_in(header: str) -> str:
     return max(YEARS.findall(header), default=UNNAMED_YEAR)
 
@@ -72,11 +76,13 @@ def is_amount(text: str, kind: CellKind) -> bool:
     return bool(is_cents or WORDS["money"].fullmatch(text))
 
 
+@lru_cache(maxsize=1024)
 def is_debt_column(header: str) -> bool:
     """Return whether the header is about what is owed, such as "Unpaid" or "Balance"."""
     return bool(WORDS["unpaid_header"].search(fold_header(header)))
 
 
+@lru_cache(maxsize=1024)
 def paid_or_unpaid(text: str, header: str) -> Literal["paid", "unpaid", "unknown"]:
     """Return what a cell says about the fee, leaving aside for which period."""
     is_no_or_zero = WORDS["fee_not_paid"].fullmatch(text)  # Such as "no", "0", "-" or "unpaid".

@@ -10,6 +10,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import undefer
 
+from infra.database.queries import among_condition
 from infra.security import context
 from infra.validation.schema import UNSET
 from services.membership.importing.findings import Finding, Rejected
@@ -25,11 +26,9 @@ def match_payers(run: Run, rows: list[WorkingRow]) -> None:
     """Link each row to its member or reject it, and keep only what a treasurer may set."""
     blind_indexes = [run.vault.index("member_number", r.values.member_number or "") for r in rows]
     ids = [row.values.id for row in rows if row.values.id]
-    query = (
-        select(Member)
-        .options(undefer(Member.member_number_index))
-        .where(Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids))
-    )
+    number_condition = among_condition(run.session, Member.member_number_index, blind_indexes)
+    query = select(Member).where(number_condition | among_condition(run.session, Member.id, ids))
+    query = query.options(undefer(Member.member_number_index))
     by_id: dict[UUID | None, Member] = {}
     by_number: dict[bytes | None, Member] = {}
     # Several records can have one number. Merged records sort first and current members last, and
@@ -78,7 +77,7 @@ def _find_by_name(run: Run, row: RegisterRow) -> Member | None:
         for member in run.session.scalars(query)
         if run.can_access(member.unit)
         and _has_same_unit_or_start(run, member, row)
-        and fold_name(run.vault.decrypt(member.personal)["name"]) == fold_name(row.name)
+        and fold_name(run.decrypt(member.personal)["name"]) == fold_name(row.name)
     ]
     if len(namesakes) != 1 or namesakes[0].member_number_index is not None:
         return None
@@ -95,7 +94,7 @@ def _keep_only_fee(run: Run, row: WorkingRow) -> None:
     """Reduce the row to its fee. Its name only verifies the member, and renames nobody."""
     member = row.member
     values = row.values
-    personal = run.vault.decrypt(member.personal)
+    personal = run.decrypt(member.personal)
     number = personal.get("member_number")
     words = fold_name(personal["name"]).split()
     is_other_number = number and values.member_number and values.member_number != number

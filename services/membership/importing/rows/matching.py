@@ -21,7 +21,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.database.queries import rows_by_id
+from infra.database.queries import among_condition, rows_by_id
 from infra.programme.tree import Tree
 from infra.validation.partial_dates import agree
 from services.membership.importing.findings import Rejected
@@ -145,7 +145,7 @@ def _find_namesakes(run: Run, row: RegisterRow) -> set[UUID]:
     for member in run.session.scalars(
         select(Member).where(Member.unit.in_(units), *name_conditions)
     ):
-        personal = run.vault.decrypt(member.personal)
+        personal = run.decrypt(member.personal)
         born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
         if is_same_name(row.name, personal["name"]) and agree(row.birth_date or None, born):
             namesakes.add(member.id)
@@ -233,7 +233,7 @@ def _find_by_old_details(
     query = (
         select(UnsentChange.former, Member)
         .join(Member)
-        .where(UnsentChange.former.in_(blind_indexes))
+        .where(among_condition(session, UnsentChange.former, blind_indexes))
     )
     rows = session.execute(
         query.where(Member.member_number_index.is_(None), Member.status != "merged")

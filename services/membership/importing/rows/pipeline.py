@@ -37,10 +37,7 @@ def import_rows(run: Run, rows: list[WorkingRow]) -> list[WorkingRow]:
         rows = rows[: count_fitting(map(_weight_of_row, rows), CHUNK_WEIGHT)]
 
     # The stages above write nothing, and from here on no two rows have the same member.
-    retired_rows = [row for row in accepted(rows) if _is_retired(row)]
-    _write_rows(run, [row for row in rows if not _is_retired(row)], paid_days)
-    for row in retired_rows:
-        import_retired_row(run, row)
+    _write_rows(run, rows, paid_days)
     return rows
 
 
@@ -48,16 +45,20 @@ def _weight_of_row(row: WorkingRow) -> int:
     return 1 if row.status == "rejected" else weight_of(vars(row.values), row.fields)
 
 
-def _write_rows(run: Run, rows: list[WorkingRow], paid_days: dict[UUID, date]) -> None:
+def _write_rows(run: Run, all_rows: list[WorkingRow], paid_days: dict[UUID, date]) -> None:
+    retired_rows = [row for row in accepted(all_rows) if _is_retired(row)]
+    rows = [row for row in all_rows if not _is_retired(row)]
     create_members(run, accepted(rows))
     for row in accepted(rows):
         write_row(run, row)
         start_roles(run, row)
-    flush_renewals(run, accepted(rows))
+    flush_renewals(run, accepted(all_rows))
     for row in accepted(rows):
         grant_exemption(run, row)
     store_wishes(run, accepted(rows))
     _store_payments(run, accepted(rows), paid_days)
+    for row in retired_rows:
+        import_retired_row(run, row)
 
 
 def _is_retired(row: WorkingRow) -> bool:

@@ -44,7 +44,7 @@ def _check_is_payment(run: Run, row: WorkingRow, remaining: Member) -> None:
 def _check_same_person(run: Run, row: WorkingRow, remaining: Member) -> None:
     """Raise Rejected if the row seems to be about somebody else, such as after a typing error."""
     values = row.values
-    words = fold_name(run.vault.decrypt(remaining.personal)["name"]).split()
+    words = fold_name(run.decrypt(remaining.personal)["name"]).split()
     is_other_name = values.name and set(fold_name(values.name).split()).isdisjoint(words)
     numbers = {row.member.personal_number_index, remaining.personal_number_index} - {None}
     number = row.indexes.get("personal_number_index")

@@ -39,7 +39,8 @@ MEMBERSHIP_FIELDS = {"unit", "joined_on", "source", "left_on", "reason"}
 
 def compare_members(run: Run, rows: list[WorkingRow]) -> None:
     """Set each row's `fields` to those that it would change, or reject the row."""
-    _lock_payers(run, rows)
+    if not run.is_preview:  # A preview keeps nothing, so it cannot overwrite anybody's change.
+        _lock_payers(run, rows)
     old_values = read_replaced(run.session, [row.member.id for row in rows])
     for row in rows:
         row.has_unsent_changes = row.member.id in old_values
@@ -139,6 +140,15 @@ def _write_under_lock(run: Run, row: WorkingRow) -> None:
 
 
 def flush_renewals(run: Run, rows: list[WorkingRow]) -> None:
-    """Write all renewals with one UPDATE. The session's own flush would send one per member."""
+    """Write all renewals with one UPDATE. The session's own flush would send one per member.
+
+    A preview drops them instead, unless a later stage will read members from the database. The
+    stages for exemptions and for merged duplicates do.
+    """
     renewed = {row.member for row in rows}.intersection(run.session.dirty)
-    flush_all(run.session, Member, renewed, "paid_until", "fee_recorded_on")
+    is_read_again = any(row.values.exemption or row.member.status == "merged" for row in rows)
+    if run.is_preview and not is_read_again:
+        for member in renewed:
+            run.session.expunge(member)
+    else:
+        flush_all(run.session, Member, renewed, "paid_until", "fee_recorded_on")

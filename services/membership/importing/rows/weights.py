@@ -1,7 +1,7 @@
 """Limits the work in one chunk of an import, because every registration waits for the chunk.
 
 Most rows are written together, and weigh 1. A row that needs statements of its own, such as a new
-address or a role, weighs HEAVY. So a chunk has 400 new members or payments, but only 25 addresses.
+address or a role, weighs HEAVY. So a chunk has 250 new members or payments, but only 25 addresses.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -9,8 +9,8 @@ from itertools import accumulate, takewhile
 
 from services.membership.importing.register_row import MEMBER_KEYS
 
-CHUNK_WEIGHT = 400
-HEAVY = 16
+CHUNK_WEIGHT = 250
+HEAVY = 10
 
 RENEWAL = ["paid_until"]
 """The changed fields of a row that only extends the paid period."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
+from functools import cache, cached_property
 from uuid import UUID
 
 from sqlalchemy.orm import Session, object_session
@@ -14,7 +15,7 @@ from services.membership.member_details.identities import Indexes
 from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import UnitAccessCheck
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.new_memberships import NewMembership
 
 CAUSES: dict[type[Problem], str] = {Erased: "removed", Duplicate: "several_members"}
@@ -36,6 +37,11 @@ class Run:
     """A question that the uploader is asked about each person who would be added."""
     find_earlier_rows: Callable[[set[UUID]], dict[UUID, int]] = lambda _: {}
     """Returns the numbers of the rows that matched these members in the file's earlier chunks."""
+
+    @cached_property
+    def decrypt(self) -> Callable[[bytes], PersonalData]:
+        """Decrypts a member's details once for all stages, which must not change the result."""
+        return cache(self.vault.decrypt)
 
 
 @dataclass

@@ -7,19 +7,16 @@ With BENCH_SMOKE=1, everything runs at a tiny size, and nothing is stored or jud
 import argparse
 import json
 import os
-import platform
-import re
-import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
 from bench import report
+from bench.conditions import describe_conditions
 from bench.report import PARTS
 from bench.results import IS_SMOKE_RUN, Results
 from infra.localisation import clock
-from tests.support.process import PROJECT
 
 
 def main() -> int:
@@ -40,7 +37,7 @@ def main() -> int:
 
 
 def run(names: list[str], stored: Results) -> Results:
-    conditions = {"machine": describe_machine(), "python": describe_python(), "commit": commit()}
+    conditions = describe_conditions()
     adds_to_stored = bool(names) and stored.get("conditions") == conditions
     is_stored = not IS_SMOKE_RUN and (adds_to_stored or not names)
     results = stored if adds_to_stored else {"conditions": conditions, "date": str(clock.today())}
@@ -56,27 +53,6 @@ def run(names: list[str], stored: Results) -> Results:
     if not is_stored:
         print("These results are not stored. See --help.", file=sys.stderr)
     return results
-
-
-def describe_machine() -> str:
-    info = Path("/proc/cpuinfo")
-    text = info.read_text(encoding="utf-8") if info.exists() else ""
-    models = re.findall(r"model name\s*: (.+)", text) or [platform.machine()]
-    return f"{platform.system()} with {os.cpu_count()} cores ({models[0]})"
-
-
-def describe_python() -> str:
-    return f"{platform.python_implementation()} {platform.python_version()}"
-
-
-def commit() -> str:
-    """Return the commit's id, with "-dirty" if the product's code differs from it."""
-
-    def git(*arguments: str) -> str:
-        return subprocess.check_output(["git", *arguments], cwd=PROJECT, text=True).strip()
-
-    changes = git("status", "--porcelain", "infra", "programmes", "samtal", "services", "web")
-    return git("rev-parse", "--short=9", "HEAD") + ("-dirty" if changes else "")
 
 
 if __name__ == "__main__":

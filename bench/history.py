@@ -9,6 +9,8 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
 
@@ -49,35 +51,38 @@ def start_party(home: Path, years: int) -> Iterator[System]:
         system.settings = {"SAMTAL_PUBLIC_URL": url.replace("127.0.0.1", "localhost")}
         system.stop(*SERVICES)
         start = time.perf_counter()
-        History(system.databases, years).fill()
+        History(system.databases, years, MEMBERS).fill()
         print(f"  filled {years} year(s): {time.perf_counter() - start:.0f} s", file=sys.stderr)
         system.start(*SERVICES)
-        for unit in CHAIRS.values():
-            register.appoint_chair(system.services["membership"], unit)
-        call = system.services["metrics"].call
-        for goal in ("members_recruited", "conversations"):
-            path = f"/targets/{goal}/{clock.today().year}"
-            call("PUT", "metrics", f"{path}/SE", {"target": MEMBERS}).raise_for_status()
-            for unit in ("SE", *set(DISTRICT_OF.values())):
-                call(
-                    "POST", "metrics", f"{path}/{unit}/break-down", {"by": "even"}
-                ).raise_for_status()
+        appoint_chairs_and_set_targets(system, MEMBERS)
         system.wait_for_consumers()
         yield system
+
+
+def appoint_chairs_and_set_targets(system: System, members: int) -> None:
+    for unit in CHAIRS.values():
+        register.appoint_chair(system.services["membership"], unit)
+    call = system.services["metrics"].call
+    for goal in ("members_recruited", "conversations"):
+        path = f"/targets/{goal}/{clock.today().year}"
+        call("PUT", "metrics", f"{path}/SE", {"target": members}).raise_for_status()
+        for unit in ("SE", *set(DISTRICT_OF.values())):
+            call("POST", "metrics", f"{path}/{unit}/break-down", {"by": "even"}).raise_for_status()
 
 
 class History:
     """SQL subqueries that generate the party's past, and methods that store it."""
 
-    def __init__(self, server: PostgresServer, years: int) -> None:
+    def __init__(self, server: PostgresServer, years: int, members: int) -> None:
         self.server = server
+        self.members = members
         self.years = years
         self.today = f"date '{clock.today()}'"
         rates = [
             OTHER_CONVERSATIONS if days_ago // 365 % 4 else ELECTION_CONVERSATIONS
             for days_ago in reversed(range(365 * years))
         ]
-        per_day = [round(MEMBERS * rate / 365 / bulk_data.MEAN_REPORT_SIZE) for rate in rates]
+        per_day = [round(self.members * rate / 365 / bulk_data.MEAN_REPORT_SIZE) for rate in rates]
         self.conversations = bulk_data.ReportHistory(per_day, UNITS, clock.today())
         self.activities = self.spread(ACTIVITIES, days_ahead=30)
         # With exponentially distributed membership lengths, as many people join as leave.
@@ -91,9 +96,10 @@ class History:
                     ELSE 'left' END AS status
             FROM (
                 SELECT n, NULL AS left_on, {self.today} - {length} % 20000 AS day
-                FROM generate_series(0, {MEMBERS - 1}) n
+                FROM generate_series(0, {self.members - 1}) n
                 UNION ALL
-                SELECT {MEMBERS} + n, day, day - {length} % 20000 FROM {self.spread(DEPARTURES)}
+                SELECT {self.members} + n, day, day - {length} % 20000
+                FROM {self.spread(DEPARTURES)}
             ) dates OFFSET 0
         ) person"""
         self.departures = f"""(
@@ -102,7 +108,7 @@ class History:
 
     def spread(self, per_member_and_year: float, days_ahead: int = 0) -> str:
         """Return a subquery with (n, id, unit, day) for something that happens at a steady rate."""
-        yearly = round(MEMBERS * per_member_and_year)
+        yearly = round(self.members * per_member_and_year)
         return f"""(
             SELECT n, md5('row ' || n)::uuid AS id, {sql_cycle(UNITS)} AS unit,
                 {self.today} + {days_ahead} - n * 365 / {yearly} AS day
@@ -116,9 +122,13 @@ class History:
             list(pool.map(self.settle, SERVICES))
         self.server.execute("CHECKPOINT")
 
+    def handled_feeds(self, service: str) -> tuple[str, ...]:
+        """Return the feeds whose events the service is to take as handled."""
+        return ("membership", "campaign")
+
     def settle(self, service: str) -> None:
         """Leave the service no events to handle, and PostgreSQL no tables to vacuum."""
-        for source in ("membership", "campaign"):
+        for source in self.handled_feeds(service):
             feed = self.server.execute("SELECT epoch, head FROM feed_head", database=source)
             epoch, head = feed.split("|")
             self.server.execute(
@@ -194,7 +204,12 @@ class History:
         words = f"{named}, unnest(words) word ORDER BY word, id"
         self.insert("member_name_word", words, blind_index="word", member_id="id")
         joined = MemberJoined(member_id=ID, unit=UNIT, joined_on=DAY, source="<s>", rejoined=False)
-        bulk_data.publish(self.server, "membership", joined, self.people, {"<s>": "source"})
+        joined = replace(joined, confirmed_at=clock.now())
+        imported_on = clock.today() - timedelta(days=365 * self.years)
+        imported = replace(joined, imported=True, imported_on=imported_on)
+        for event, condition in ((imported, "source = 'import'"), (joined, "source != 'import'")):
+            people = f"{self.people} WHERE {condition}"
+            bulk_data.publish(self.server, "membership", event, people, {"<s>": "source"})
         left = MemberLeft(member_id=ID, unit=UNIT, left_on=DAY, reason="unpaid")
         bulk_data.publish(self.server, "membership", left, self.departures, {})
 
@@ -247,7 +262,7 @@ class History:
                 generate_series(0, {self.years - 1}) years_ago
             WHERE role != 'chair' OR unit NOT IN {tuple(CHAIRS.values())}""",
             id="gen_random_uuid()",
-            member_id=f"md5('member ' || (n + 400 * years_ago) % {MEMBERS})::uuid",
+            member_id=f"md5('member ' || (n + 400 * years_ago) % {self.members})::uuid",
             unit="unit",
             role="role",
             started_on=f"{self.today} - 365 * years_ago - 200",

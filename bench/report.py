@@ -48,10 +48,10 @@ def save(results: Results) -> None:
     CHART.write_text(render_chart(results), encoding="utf-8")
 
 
-def replace_generated_part(document: Path, text: str) -> None:
-    before, rest = document.read_text(encoding="utf-8").split(START)
-    _, after = rest.split(END)
-    document.write_text(before + START + text + END + after, encoding="utf-8")
+def replace_generated_part(document: Path, text: str, start: str = START) -> None:
+    before, rest = document.read_text(encoding="utf-8").split(start)
+    _, after = rest.split(END, 1)
+    document.write_text(before + start + text + END + after, encoding="utf-8")
 
 
 def rows(results: Results) -> Iterator[Row]:

@@ -4,7 +4,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass, field
 from functools import cache, partial
 from pathlib import Path
@@ -34,6 +34,7 @@ class System:
     ports: dict[str, int]
     settings: Mapping[str, str]
     module: str
+    code: Path
     services: dict[str, ServiceProcess] = field(default_factory=dict)
 
     @property
@@ -42,12 +43,14 @@ class System:
             "SAMTAL_AMQP_URI": self.broker.uri,
             "SAMTAL_DATABASE_URL": self.databases.url_template,
         }
+        if self.broker.api:
+            urls["SAMTAL_BROKER_API"] = self.broker.api
         return process.environment(self.home, self.ports, {**urls, **self.settings})
 
     def start(self, *names: str) -> None:
         for name in names:
             self.services[name] = process.launch(
-                [name], self.home, self.env, ports=self.ports, module=[self.module]
+                [name], self.home, self.env, ports=self.ports, module=[self.module], code=self.code
             )
         for name in names:
             self.services[name].wait_ready()
@@ -60,13 +63,25 @@ class System:
         for service in self.services.values():
             service.close()
 
+    def run_command(self, *arguments: str) -> None:
+        """Run a `samtal` command. Fails with the end of its output unless it succeeds."""
+        command = [sys.executable, "-m", "samtal", *arguments]
+        done = subprocess.run(
+            command, cwd=self.code, env=self.env, capture_output=True, text=True, check=False
+        )
+        if done.returncode:
+            raise AssertionError(f"samtal {arguments[0]}: {(done.stdout + done.stderr)[-1000:]}")
+
     def wait_for_consumers(self) -> None:
         """Wait until every running service has handled all published events."""
         for name in self.services:
-            eventually(partial(self._is_current, name), f"{name} has no lag", 600)
+            eventually(partial(self.is_current, name), f"{name} has no lag", 600)
 
-    def _is_current(self, name: str) -> bool:
-        sources = self.services[name].call("GET", name, "/freshness").json()["sources"]
+    def is_current(self, name: str) -> bool:
+        response = self.services[name].call("GET", name, "/freshness")
+        if response.status_code == 503:  # The service is overloaded.
+            return False
+        sources = response.json()["sources"]
         return all(s["behind_events"] == 0 for s in sources if s["source"] in self.services)
 
     def goal(self, key: str, unit: str = "SE") -> int:
@@ -150,19 +165,26 @@ def start_system(
     services: Sequence[str],
     settings: Mapping[str, str] | None = None,
     module: str = "samtal",
+    *,
+    code: Path = PROJECT,
+    data: Path | None = None,
+    start_broker: Callable[[], AbstractContextManager[RabbitServer]] = rabbitmq,
 ) -> Iterator[System]:
     """Start the services and import the party's units.
 
-    `services` must include "membership". `module` is the program that runs each service.
+    `services` must include "membership". `module` is the program that runs each service, and
+    `code` is the folder with the version of Samtal to run. PostgreSQL starts empty, or with a copy
+    of the data folder `data`.
     """
     with ExitStack() as stack:
-        databases = stack.enter_context(postgres(settings=POSTGRES_SETTINGS))
-        databases.create_databases(SERVICES)
-        broker = stack.enter_context(rabbitmq())
+        databases = stack.enter_context(postgres(settings=POSTGRES_SETTINGS, data=data))
+        if not data:
+            databases.create_databases(SERVICES)
+        broker = stack.enter_context(start_broker())
         ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-        system = System(home, databases, broker, ports, settings or {}, module)
+        system = System(home, databases, broker, ports, settings or {}, module, code)
         stack.callback(system.close)
-        process.samtal(["migrate"], home, system.env)
+        system.run_command("migrate")
         system.start(*services)
         system.wait_for_consumers()
         yield system

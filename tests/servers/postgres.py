@@ -118,6 +118,16 @@ class PostgresServer(Process):
             "pg_basebackup", *where, "-D", str(folder / "data"), "--checkpoint=fast", "--no-sync"
         )
 
+    def stop_and_copy(self, target: Path) -> None:
+        """Shut down gracefully, and copy the data folder. Pass the copy to `postgres` as `data`."""
+        self.stop()
+        subprocess.run(["cp", "--archive", self._folder / "data", target], check=True)
+
+    def initialise_from(self, data: Path) -> None:
+        """Like `initialise`, but with a copy of a stopped server's data folder."""
+        self._own(self._folder)
+        subprocess.run(["cp", "--archive", data, self._folder / "data"], check=True)
+
     def restart(self) -> None:
         """Shut down gracefully, and start again on the same port."""
         self.stop()
@@ -154,8 +164,7 @@ class PostgresServer(Process):
         """Copy the stopped server's files, and put them back at the end of the block."""
         data = self._folder / "data"
         copy = self._folder / "copy"
-        self.stop()
-        subprocess.run(["cp", "--archive", data, copy], check=True)
+        self.stop_and_copy(copy)
         self.start()
         yield
         self.stop()
@@ -218,18 +227,22 @@ class PostgresServer(Process):
 
 @contextmanager
 def postgres(
-    folder: Path | None = None, settings: Mapping[str, str] | None = None
+    folder: Path | None = None, settings: Mapping[str, str] | None = None, data: Path | None = None
 ) -> Iterator[PostgresServer]:
     """Run a PostgreSQL server in the given folder, or in a temporary folder.
 
-    The given settings override the defaults in SETTINGS.
+    The given settings override the defaults in SETTINGS. The server starts empty, or with a copy of
+    the data folder `data`.
 
     When tests run as root, the server runs as the postgres user. That user cannot access pytest's
     temporary folders, so do not pass one.
     """
     with folder_for("postgres", folder) as place:
         server = PostgresServer(place, settings or {})
-        server.initialise()
+        if data:
+            server.initialise_from(data)
+        else:
+            server.initialise()
         server.start()
         try:
             yield server

@@ -7,7 +7,7 @@ CHAOS_ARGS ?=
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
-.PHONY: kubernetes chaos lost-machine check format bench docs pictures record-format audit lock clean
+.PHONY: kubernetes chaos lost-machine check format bench bench-full-size docs pictures record-format audit lock clean
 .DEFAULT_GOAL := help
 
 ##@ Every day
@@ -88,6 +88,10 @@ setup: ## create .venv with the development dependencies
 bench: setup ## run the benchmarks and update the documented figures; 7 to 17 minutes
 	@scripts/servers-install
 	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
+
+bench-full-size: setup ## time every read and long job with 100,000 members; takes hours
+	@scripts/servers-install
+	@.venv/bin/python -m bench.full_size
 
 docs: setup ## build the documentation site in build/site
 	@scripts/servers-install

@@ -96,6 +96,7 @@ ONLY = {
     "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
     "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},
     "membership GET /fee-system/changes": {REGISTRAR, CHAIR},
+    "membership GET /member-list.csv": {REGISTRAR, CHAIR},
     "membership GET /member-list.xlsx": {REGISTRAR, CHAIR},
     "membership PATCH /members/{member_id}/willingness": {WELCOME, REGISTRAR, CHAIR},
     "campaign POST /consultations": {PROGRAMME, UNION, CHAIR},

@@ -20,15 +20,16 @@ import { download } from "../../api/client.js";
 import { MAIL_LISTS, MAX_CHOSEN, openMailingForm } from "../../features/mail/selection.js";
 import { inviteToActivity, inviteToCourse } from "../../features/members/invite.js";
 import { MEMBER_PURPOSES } from "../../features/members/purposes.js";
-import { formatNumber, today } from "../../texts/formats.js";
+import { today } from "../../texts/formats.js";
 import { html } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
 import { confirmAndMutate } from "../../ui/mutation.js";
 import { rerender } from "../../ui/render.js";
-import { showErrorToast } from "../../ui/toast.js";
 import { t } from "./texts/index.js";
 
-const MAX_EXPORTED = 20_000;
+/** A longer list is downloaded as CSV, because the server builds an Excel file in memory. */
+const MAX_IN_WORKBOOK = 20_000;
+const EXPORT_TIMEOUT_MS = 600_000;
 
 /**
  * Asks for a confirmation, and then downloads the whole list as a spreadsheet.
@@ -37,7 +38,6 @@ const MAX_EXPORTED = 20_000;
  * @param {number} count
  */
 function exportList(list, count) {
-  if (count > MAX_EXPORTED) return showErrorToast(t("members.export_too_many", { limit: formatNumber(MAX_EXPORTED) }));
   const question = {
     title: t("members.export_ask", { count }),
     message: t("members.export_about"),
@@ -47,8 +47,10 @@ function exportList(list, count) {
   return confirmAndMutate(question, async () => {
     const query = { ...list.filterParams(), member_list: list.listName };
     const purpose = MEMBER_PURPOSES.export; // Members see this in the log of who has read their details.
-    const fileName = `${t("members.file")}-${query.unit}-${today()}.xlsx`;
-    await download("/membership/member-list.xlsx", { query, purpose }, fileName);
+    const options = { query, purpose, timeoutMs: EXPORT_TIMEOUT_MS };
+    const name = `${t("members.file")}-${query.unit}-${today()}`;
+    if (count > MAX_IN_WORKBOOK) await download("/membership/member-list.csv", options, `${name}.csv`);
+    else await download("/membership/member-list.xlsx", options, `${name}.xlsx`);
     return { successMessage: t("members.exported") };
   });
 }

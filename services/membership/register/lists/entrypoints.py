@@ -28,6 +28,7 @@ from infra.domain.organisation.roles import boards_of_caller
 from infra.programme.tree import Tree
 from infra.service import http
 from infra.transport.http import RawResponse, exports
+from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
@@ -137,6 +138,36 @@ class ListEntrypoints(EntrypointsBase):
             report_export(session, tree, self.caller, query.unit)
         self.log_listed(rows, headers.purpose, "export")
         return workbook
+
+    @http("GET", "/member-list.csv", EXPORT_SCOPE)
+    def export_member_list_as_csv(
+        self,
+        tree: Tree,
+        vault: Vault,
+        query: named_lists.MemberListSelection,
+        headers: RequiredPurpose,
+    ) -> RawResponse:
+        """Export a predefined list of any length as a CSV file, such as the whole register.
+
+        An officer must have just used their passkey. The export is audited, and a chair is
+        notified.
+        """
+        self.caller.require_recent_auth()
+        columns = list_export.export_columns(query.member_list, self.caller.scopes)
+
+        def read(cursor: str | None) -> Page[list[object]]:
+            paging = Paging(limit=exports.PAGE_ROWS, cursor=cursor)
+            with self.database.read_only() as session:
+                page = list_export.export_page(session, tree, vault, query, paging)
+            if cursor is None:
+                with self.database.transaction() as session:
+                    report_export(session, tree, self.caller, query.unit)
+            # Each page is logged before it is sent, so an interrupted download is logged too.
+            self.log_listed((member["id"] for member in page.items), headers.purpose, "export")
+            rows = [[member[column] for column in columns] for member in page.items]
+            return Page(rows, page.next)
+
+        return exports.as_csv(list_export.export_header(columns), read)
 
     @http("GET", "/voting-roll", "membership:roll")
     def export_voting_roll(

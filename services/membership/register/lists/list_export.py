@@ -1,11 +1,13 @@
-"""Builds the rows of a member list's Excel file, which has no personal numbers or unions."""
+"""Builds the rows of a member list's Excel or CSV file, which has no personal numbers or unions."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
+    Row,
+    Select,
     SQLColumnExpression,
     select,
 )
@@ -13,9 +15,11 @@ from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
 from infra.core.errors import invalid
+from infra.database.paging import Page, page_of_rows
 from infra.localisation.texts import TEXTS
 from infra.localisation.texts.sorting import name_key
 from infra.programme.tree import Tree
+from infra.validation.query_strings import Paging
 from services.membership.member_details.contact_flags import (
     calls_refused_condition,
     mailings_refused_condition,
@@ -31,7 +35,7 @@ from services.membership.register.lists.named_lists import (
 )
 
 MAX_EXPORTED_MEMBERS = 20_000
-"""The most members in one export. With more, the browser would time out."""
+"""The most members in an Excel file, which is sorted and built in memory."""
 
 
 PERSONAL_COLUMNS: Final = (
@@ -88,27 +92,49 @@ def export_rows(
     columns: Sequence[str] = EXPORT_COLUMNS,
 ) -> dict[UUID, list[Any]]:
     """Return a list's export rows by member id, sorted by name. Raises Invalid for too many."""
-    unencrypted: list[ColumnElement[Any]] = [
-        column.label(name) for name, column in OTHER_COLUMNS.items()
-    ]
-    query = select(Member.id, Member.personal, Member.departure_reason, *unencrypted).where(
-        filters_condition(session, tree, selection), on_list_condition(selection.member_list)
-    )
+    query = _select_members(session, tree, selection)
     members = session.execute(query.limit(MAX_EXPORTED_MEMBERS + 1)).all()
     if len(members) > MAX_EXPORTED_MEMBERS:
-        remedy = "Choose a smaller unit, or add a filter."
-        raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
+        raise invalid(
+            "unit",
+            f"An Excel export has at most {MAX_EXPORTED_MEMBERS:,} members. Choose a smaller unit, "
+            "add a filter, or replace `.xlsx` with `.csv`, which has no limit.",
+        )
     rows = []
     for chunk in in_chunks(members, NAMES_PER_CHUNK):
         for member in chunk:
-            personal = vault.decrypt(member.personal)
-            values = {
-                **personal,
-                **member._asdict(),
-                "unit_name": tree.check_known(member.unit).name,
-                "reason": reason_in_words(member.departure_reason),
-            }
+            values = _values_of(tree, vault, member)
             row = [values.get(column) for column in columns]
-            rows.append((name_key(personal["name"]), member.id, row))
+            rows.append((name_key(values["name"]), member.id, row))
     in_name_order = sorted(rows)
     return {member_id: row for _, member_id, row in in_name_order}
+
+
+def export_page(
+    session: Session, tree: Tree, vault: Vault, selection: MemberListSelection, paging: Paging
+) -> Page[dict[str, Any]]:
+    """Return a page of a list of any length, by id, with each member's values by column."""
+    query = _select_members(session, tree, selection)
+    page = page_of_rows(session, query, (Member.id,), paging)
+    return Page([_values_of(tree, vault, member) for member in page.items], page.next)
+
+
+def _select_members(
+    session: Session, tree: Tree, selection: MemberListSelection
+) -> Select[*tuple[Any, ...]]:
+    unencrypted: list[ColumnElement[Any]] = [
+        column.label(name) for name, column in OTHER_COLUMNS.items()
+    ]
+    return select(Member.id, Member.personal, Member.departure_reason, *unencrypted).where(
+        filters_condition(session, tree, selection), on_list_condition(selection.member_list)
+    )
+
+
+def _values_of(tree: Tree, vault: Vault, member: Row[*tuple[Any, ...]]) -> dict[str, Any]:
+    personal: Mapping[str, Any] = vault.decrypt(member.personal)
+    return {
+        **{column: personal.get(column) for column in PERSONAL_COLUMNS},
+        **member._asdict(),
+        "unit_name": tree.check_known(member.unit).name,
+        "reason": reason_in_words(member.departure_reason),
+    }

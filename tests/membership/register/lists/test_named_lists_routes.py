@@ -1,5 +1,7 @@
 """Tests what each caller sees of the lists, and what is recorded."""
 
+import csv
+import io
 from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -8,6 +10,7 @@ import pytest
 
 from infra.localisation import clock
 from infra.security.caller import Person
+from infra.transport.http.exports import PAGE_ROWS
 from tests.membership.client import Client
 from tests.membership.factories.members import Row, personal_number_of
 from tests.support.process import TIMEOUT_SECONDS
@@ -143,7 +146,31 @@ def test_export_has_addresses_in_order_of_name(membership: Client) -> None:
     assert rows[2]["Gatuadress"] == "Storgatan 1"
 
 
-def test_export_needs_the_passkey_again(membership: Client) -> None:
+def test_csv_export_of_several_pages_has_and_logs_every_member_once(membership: Client) -> None:
+    unit = "1480"
+    members = [
+        {"id": str(uuid4()), "unit": unit, "name": f"Sida {number}", "joined_on": "2024-05-06"}
+        for number in range(PAGE_ROWS + 2)
+    ]
+    requests = [{**member, "source": "digital"} for member in members]
+    assert membership.post("/members/batch", {"items": requests})[0] == 200
+    earlier_audit = membership.get(f"/audit?unit={unit}")["items"]
+
+    export = membership.with_purpose(
+        "/member-list.csv", token=membership.token("membership:export", unit)
+    )
+
+    rows = list(csv.DictReader(io.StringIO(export.content.decode())))
+    assert sorted(row["Namn"] for row in rows) == sorted(member["name"] for member in members)
+    ids = sorted(member["id"] for member in members)
+    for member_id in (ids[0], ids[-1]):  # One from each page.
+        assert [access["what"] for access in membership.access_log(member_id)] == ["export"]
+    audit = membership.get(f"/audit?unit={unit}")["items"]
+    assert [entry["kind"] for entry in audit if entry not in earlier_audit] == ["list_exported"]
+
+
+@pytest.mark.parametrize("path", ["/member-list.xlsx", "/member-list.csv"])
+def test_export_needs_the_passkey_again(membership: Client, path: str) -> None:
     registrar = membership.post_member(unit="1281")["id"]
     held = {"member_id": registrar, "unit": "1281", "role": "registrar", "started_on": "2025-01-02"}
     assert membership.post("/roles", held)[0] == 201
@@ -152,7 +179,7 @@ def test_export_needs_the_passkey_again(membership: Client) -> None:
     token = membership.token("membership:export", "1281", subject=registrar, person=person)
     headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Lista"}
 
-    address = membership.url("membership") + "/member-list.xlsx"
+    address = membership.url("membership") + path
     refusal = membership.http.get(address, headers=headers, timeout=TIMEOUT_SECONDS)
 
     assert refusal.json()["type"] == "confirmation_needed"

@@ -447,7 +447,6 @@ export default {
   "members.export_ask": { one: "Export {count} person?", other: "Export {count} people?" },
   "members.export_about":
     "The file has names, addresses and phone numbers, and shows who belongs to {party.the}. The {role.leadership} and the members see that you exported it. Delete the file when you are done.",
-  "members.export_too_many": "An export has at most {limit} people. Choose {district.a} or a smaller list.",
   "members.file": "members",
   "members.officials_none":
     "No union office is recorded. Members can enter a union office under My details, or you can enter it on the member's page.",

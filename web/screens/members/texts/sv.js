@@ -457,7 +457,6 @@ export default {
   "members.export_ask": { one: "Exportera {count} person?", other: "Exportera {count} personer?" },
   "members.export_about":
     "Filen har namn, adresser och telefonnummer, och visar vilka som är med i {party.the}. Medlemmarna och den som är {role.leadership} ser att du har exporterat. Radera filen när du är klar.",
-  "members.export_too_many": "En export har högst {limit} personer. Välj {district.a} eller en mindre lista.",
   "members.file": "medlemmar",
   "members.officials_none":
     "Inget fackligt uppdrag är inlagt. Medlemmen anger det på sina sidor, eller du på medlemmens sida.",

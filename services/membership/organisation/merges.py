@@ -10,7 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, invalid
-from infra.database import insert_all
+from infra.database import Database, insert_all
+from infra.database.change_log import recording
 from infra.domain.organisation.units import Unit, load_tree
 from infra.events import outbox
 from infra.events.versions import may_be_outdated
@@ -44,6 +45,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
 MEMBERS_PER_PART = 500
+REPUBLISHED_PER_TRANSACTION = 50
 
 LockedMember = Row[UUID, int | None]
 """A member's id and `event_revision`."""
@@ -72,19 +74,44 @@ class UnitMerged(MembershipEvent, subject="unit/{code}"):
     merged_on: date
 
 
+def check_merge(session: Session, tree: Tree, unit: Unit, into: str) -> None:
+    """Raise Conflict or Invalid unless the unit can be merged into `into`, or already has been."""
+    if unit.kind in ("party", "side_organisation"):
+        raise Conflict("unit_not_mergeable", "A unit of this kind cannot be merged.")
+    is_replay = session.get_one(UnitVersion, (unit.code, unit.version)).merged_into == into
+    if is_replay:
+        return
+    if not unit.open:
+        raise Conflict("unit_closed", "The unit is closed.")
+    if into == unit.code:
+        raise invalid("into", "This is the unit itself. Use another one.")
+    check_open_unit(tree, into, [unit.kind], "into")
+
+
+def republish_outdated_members(database: Database, code: str) -> None:
+    """Do `republish_if_outdated` for a unit's members, in transactions that hold nobody up.
+
+    After a failover or a restore, every member may be outdated. Call this before locking the tree
+    for a merge, which would otherwise take several times as long, while registrations wait.
+    """
+    current_condition = (Member.unit == code) & Member.current_condition()
+    with database.read_only() as session:
+        rows = session.execute(select(Member.id, Member.event_revision).where(current_condition))
+        outdated = [row.id for row in rows.all() if may_be_outdated(session, row.event_revision)]
+    for part in in_chunks(outdated, REPUBLISHED_PER_TRANSACTION):
+        query = select(Member).where(Member.id.in_(part), current_condition).order_by(Member.id)
+        # The change log gets its entry from the merge itself.
+        with recording(None), database.transaction() as session:
+            for member in session.scalars(query.with_for_update()).all():
+                republish_if_outdated(session, member)
+
+
 def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit:
     """Merge a unit into `into`, which also gains its number of inhabitants. Lock the tree first."""
     unit = get_unit(session, code)
-    if unit.kind in ("party", "side_organisation"):
-        raise Conflict("unit_not_mergeable", "A unit of this kind cannot be merged.")
-    is_replay = session.get_one(UnitVersion, (code, unit.version)).merged_into == into
-    if is_replay:
+    check_merge(session, tree, unit, into)
+    if not unit.open:  # The request is a repetition.
         return unit
-    if not unit.open:
-        raise Conflict("unit_closed", "The unit is closed.")
-    if into == code:
-        raise invalid("into", "This is the unit itself. Use another one.")
-    check_open_unit(tree, into, [unit.kind], "into")
     merge_unit(session, unit, into)
     successor = get_unit(session, into)
     if unit.population and successor.population:

@@ -17,7 +17,7 @@ from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.vault import Vault
-from services.membership.organisation.merges import merge_on_request
+from services.membership.organisation.merges import merge_on_request, republish_outdated_members
 from services.membership.organisation.units import lock_tree
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.register.rejoining import RejoinRequest, rejoin_member
@@ -94,6 +94,22 @@ def test_merge_after_a_failover_publishes_the_transfer_with_a_higher_revision(
     revision = stored_member(small_database, member_id).event_revision
     assert "membership_voided" in events
     assert events["member_transferred"]["revision"] == revision
+
+
+def test_members_who_are_republished_before_a_merge_are_not_republished_by_it(
+    small_database: Database, vault: Vault
+) -> None:
+    seed_member(small_database, vault, unit="0001")
+    with small_database.transaction() as session:
+        raise_floor(session)
+
+    republish_outdated_members(small_database, "0001")
+    before = [name for name, _ in published_events(small_database)]
+    merge(small_database, "0001", "0003")
+    after = [name for name, _ in published_events(small_database)]
+
+    assert before.count("membership_voided") == 1
+    assert after.count("membership_voided") == 1
 
 
 def test_audience_since_a_day_has_the_members_of_a_merged_unit(

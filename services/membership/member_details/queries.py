@@ -26,6 +26,8 @@ from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import WordsQuery, word_condition
 
 MAX_ROWS_PER_READ = 500
+MAX_ROWS_PER_PAGE = 2500
+"""After this many rows without a match, the union filter returns an empty page with a cursor."""
 
 Item = TypeVar("Item")
 
@@ -35,7 +37,7 @@ class UnionQuery(Paging):
     union: str | None = None
     """Only people in this trade union. State a reason in the `X-Purpose` header.
 
-    With this filter, a page may have fewer items than `limit`, even if more pages follow.
+    With this filter, a page may be short or empty, so read on until `next` is null.
     """
     union_official: QueryBool | None = None
     """Whether the person holds an office in their trade union. Needs the `X-Purpose` header."""
@@ -65,7 +67,8 @@ def list_in_union(
     """Return one page of items, filtered by the trade union in the query.
 
     The `read` callback fetches an unfiltered page. The `encrypted` callback returns an item's
-    encrypted personal data. Pages are fetched until an item matches or none are left.
+    encrypted personal data. Pages are fetched until an item matches, none are left, or
+    MAX_ROWS_PER_PAGE have been tried.
 
     Filtering raises Invalid if `vault` is None, which means that the `X-Purpose` header is missing.
     """
@@ -76,11 +79,13 @@ def list_in_union(
         raise invalid(field, "Unions are personal data. Send your reason in the header X-Purpose.")
     max_hits = query.limit
     scan = query
+    rows_tried = 0
     while True:
         scanned = read(scan)
         personal = (vault.decrypt(encrypted(item) or b"") for item in scanned.items)
         hits = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
-        if not hits and scanned.next is not None:
+        rows_tried += len(scanned.items)
+        if not hits and scanned.next is not None and rows_tried < MAX_ROWS_PER_PAGE:
             # Go on with twice as many rows. Scanning a large register in small pages takes minutes.
             scan = replace(scan, cursor=scanned.next, limit=min(2 * scan.limit, MAX_ROWS_PER_READ))
         elif len(hits) > max_hits:

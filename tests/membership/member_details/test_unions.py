@@ -1,5 +1,6 @@
 """Tests filtering lists by trade union, which requires a stated purpose."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -12,7 +13,7 @@ from infra.domain.organisation.units import load_tree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectsQuery
-from services.membership.member_details.queries import list_in_union
+from services.membership.member_details.queries import MAX_ROWS_PER_PAGE, list_in_union
 from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from tests.membership.factories.prospects import create_prospect
@@ -44,7 +45,7 @@ def prospect_pages(database: Database, vault: Vault | None, **changes: Any) -> l
             query = request_of(ProspectsQuery, {**vars(query), "cursor": page.next})
 
 
-def test_filtering_by_union_returns_no_empty_page_except_last(
+def test_filtering_by_union_reads_past_pages_without_a_match(
     database: Database, vault: Vault
 ) -> None:
     unions = [None] * 5 + [
@@ -78,6 +79,23 @@ def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
     assert page.items == [2000]
     assert page.next == "2001"
     assert len(reads) < 20
+
+
+def test_rare_union_gives_an_empty_page_from_which_the_list_goes_on(vault: Vault) -> None:
+    in_union = vault.encrypt({"union": {"organisation": "Kommunal", "official": False}})
+    rows = [b""] * (MAX_ROWS_PER_PAGE + 1000) + [in_union]
+
+    def read(query: ProspectsQuery) -> Page[int]:
+        first = int(query.cursor or 0)
+        last = min(first + query.limit, len(rows))
+        return Page(list(range(first, last)), str(last) if last < len(rows) else None)
+
+    query = request_of(ProspectsQuery, {"unit": "1280", "union": "Kommunal"})
+    first_page = list_in_union(vault, query, read, rows.__getitem__)
+    last_page = list_in_union(vault, replace(query, cursor=first_page.next), read, rows.__getitem__)
+
+    assert first_page.items == []
+    assert last_page.items == [len(rows) - 1]
 
 
 def test_filtering_by_trade_union_requires_purpose(database: Database) -> None:

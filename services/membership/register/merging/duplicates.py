@@ -98,9 +98,10 @@ def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row
 
     Former members are included, but members whose personal numbers differ are never a pair. The
     columns `first` and `second` hold the two member ids. Each row also has one column per item in
-    REASONS, which is nonzero if the members share that detail.
+    REASONS, which is nonzero if the members share that detail. The column `remaining` counts the
+    pairs on this page and all later ones.
     """
-    statement = _select_pairs(tree, query)
+    statement = _select_pairs(tree, query).add_columns(func.count().over().label("remaining"))
     key = (statement.selected_columns.first, statement.selected_columns.second)
     return page_of_rows(session, statement, key, query, ascending=True)
 

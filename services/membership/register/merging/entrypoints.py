@@ -53,12 +53,8 @@ class MergingEntrypoints(EntrypointsBase):
         # The search reads the whole unit, so it runs read-only in order not to block writers.
         with self.database.read_only() as session:
             page = duplicates.list_duplicates(session, tree, query)
-            if query.cursor:
-                total = None  # Only the first page has the total.
-            elif page.next:
-                total = duplicates.count_duplicates(session, tree, query)
-            else:
-                total = len(page.items)
+            remaining = page.items[0].remaining if page.items else 0
+            total = None if query.cursor else remaining  # Only the first page has the total.
             vault_for_names = vault if headers.purpose else None
             pairs = duplicates.describe_pairs(session, vault_for_names, page.items)
         with self.database.transaction() as session:

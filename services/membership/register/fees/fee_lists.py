@@ -171,6 +171,11 @@ def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str])
     return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)
 
 
+def count_fee_list(session: Session, tree: Tree, unit: str, fee_list: FeeList) -> int:
+    query = select(func.count()).select_from(Member).where(_listed_condition(tree, unit))
+    return session.scalars(query.where(_list_conditions()[fee_list])).one()
+
+
 def select_to_reinstate(tree: Tree, unit: str) -> Select[UUID]:
     return select(Member.id).where(
         _listed_condition(tree, unit), _list_conditions()["to_reinstate"]

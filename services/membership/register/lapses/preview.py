@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.localisation import clock
@@ -15,7 +15,8 @@ from services.membership.member_details.fee_status import (
     last_paid_day,
     payment_recorded_condition,
 )
-from services.membership.register.fees.fee_lists import count_fees
+from services.membership.member_details.member import Member
+from services.membership.register.fees.fee_lists import count_fee_list
 from services.membership.register.lapses.endings import (
     EndingResponse,
     LapseEnding,
@@ -61,23 +62,23 @@ class LapsesPreview:
 def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     """Describe what ending the lapsed memberships in the unit and below it would do."""
     years = count_to_end(session, endable_condition(tree, unit))
-    never_paid = count_to_end(
-        session, endable_condition(tree, unit) & ~payment_recorded_condition()
-    )
-    # The scopes affect only a count that is not used here.
-    fees = count_fees(session, tree, unit, scopes=())
     recorded_on = fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
     # A member is told by mail, unless they have no e-mail address or stopped paying long ago.
     mailed_condition = WITH_ADDRESS_CONDITION & ~old_lapse_condition(last_paid_day())
+    counts = select(
+        func.count().filter(mailed_condition), func.count().filter(~payment_recorded_condition())
+    )
+    counts = counts.select_from(Member).where(endable_condition(tree, unit))
+    mailed, never_paid = session.execute(counts).one()
     return LapsesPreview(
         lapse_months=PROGRAMME.fees.lapse_months,
         to_end=years.total(),
-        mailed=count_to_end(session, endable_condition(tree, unit) & mailed_condition).total(),
-        never_paid=never_paid.total(),
+        mailed=mailed,
+        never_paid=never_paid,
         years=[YearOfLapses(year=year, count=count) for year, count in sorted(years.items())],
-        officers=fees.lapsed_officers,
-        unknown=fees.unknown,
+        officers=count_fee_list(session, tree, unit, "lapsed_officers"),
+        unknown=count_fee_list(session, tree, unit, "unknown"),
         fees_recorded_on=recorded_on,
         are_fees_stale=recorded_on is None or recorded_on + STALE_FEES <= clock.today(),
         endings=[from_attributes(EndingResponse, ending) for ending in session.scalars(endings)],

@@ -6,14 +6,14 @@ logs therefore do not record the search.
 """
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from itertools import islice
-from typing import Annotated, TypeVar
+from typing import Annotated, Any, TypeVar
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, Row, Select, select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -165,17 +165,28 @@ def _search(
     if request.email:
         query = query.where(model.email_index == vault.index("email", request.email.casefold()))
     typed = typed_words(request.name or "")
-    candidates = session.execute(query.where(*possible_name_conditions(vault, model, typed))).all()
+    query = query.where(*possible_name_conditions(vault, model, typed))
     # The index only holds word prefixes, so confirm each candidate against the decrypted name.
-    # `in_chunks` lets other requests run between the chunks.
     ids = (
         row.id
-        for part in in_chunks(candidates, CANDIDATES_PER_PART)
-        for row in part
+        for row in _read_candidates(session, model, query)
         if matches_name(vault.decrypt(row.personal).get("name") or "", typed)
     )
     hits = select(model).where(model.id.in_(list(islice(ids, MAX_FOUND + 1))))
     return list(session.scalars(hits.order_by(model.id)))
+
+
+def _read_candidates(
+    session: Session, model: type[Person], query: Select[UUID, Any]
+) -> Iterator[Row[UUID, Any]]:
+    """Yield the rows of a query that is sorted by id. The first part often has enough matches."""
+    first_part = session.execute(query.limit(CANDIDATES_PER_PART)).all()
+    yield from first_part
+    if len(first_part) == CANDIDATES_PER_PART:
+        others = session.execute(query.where(model.id > first_part[-1].id)).all()
+        # `in_chunks` lets other requests run between the chunks.
+        for part in in_chunks(others, CANDIDATES_PER_PART):
+            yield from part
 
 
 def possible_name_conditions(

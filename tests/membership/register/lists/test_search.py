@@ -58,6 +58,15 @@ def test_search_matches_word_prefixes_regardless_of_accents(
         assert not both & search(any_database, vault, typed), typed
 
 
+def test_search_reads_on_after_the_first_candidates(
+    any_database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.membership.register.lists.search.CANDIDATES_PER_PART", 2)
+    members = {create_member(any_database, vault, name="Ylva Quist").id for _ in range(5)}
+
+    assert search(any_database, vault, "Quist") == members
+
+
 def test_reregistered_prospect_is_found_by_new_name(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault, name="Kim Ek")
     create_prospect(database, vault, name="Kim Lund")

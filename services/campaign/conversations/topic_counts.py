@@ -6,7 +6,17 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Subquery, case, delete, func, select, update
+from sqlalchemy import (
+    ColumnElement,
+    Subquery,
+    case,
+    delete,
+    exists,
+    func,
+    select,
+    union_all,
+    update,
+)
 from sqlalchemy.orm import Session
 
 from infra.database import increment_all
@@ -128,14 +138,18 @@ def select_visible_topics(*conditions: ColumnElement[bool]) -> Subquery:
         # A correction is the only report that joins a group after the group's day.
         Conversation.corrects.is_(None) | (Conversation.logged_at < midnight),
     )
-    counts = (
-        select(
-            TopicCount.month,
-            TopicCount.topic,
-            conversations.correlate(TopicCount).label("conversations"),
-        )
-        .where(*conditions, TopicCount.logged_on < today)
+    # Few groups have a voided report, and the others' counts need no limit.
+    has_voided_condition = exists().where(
+        Conversation.topic_group == TopicCount.topic_group, Conversation.voided_at.is_not(None)
+    )
+    topics = select(TopicCount.month, TopicCount.topic)
+    topics = topics.where(*conditions, TopicCount.logged_on < today)
+    whole_counts = topics.add_columns(TopicCount.conversations).where(~has_voided_condition)
+    limited_counts = (
+        topics.add_columns(conversations.correlate(TopicCount).label("conversations"))
+        .where(has_voided_condition)
         .cte()
         .prefix_with("MATERIALIZED")
     )
-    return select(counts).where(counts.c.conversations.is_not(None)).subquery()
+    remaining_counts = select(limited_counts).where(limited_counts.c.conversations.is_not(None))
+    return union_all(whole_counts, remaining_counts).subquery()

@@ -18,7 +18,7 @@ RECENT = timedelta(hours=1)
 MAX_DEAD_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
-SEE_OTHER_LINES = "If no other line names the cause, run: samtal doctor --all"
+SEE_OTHER_LINES = "If no other line names the cause, the option --all runs more checks."
 JOB_PROBLEMS = {
     "retrying": "has just failed, and is retried: {error}. {advice}",
     "failing": "keeps failing, and is retried: {error}. {advice}",

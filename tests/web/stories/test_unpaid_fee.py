@@ -2,6 +2,7 @@
 
 from contextlib import closing
 from datetime import date
+from email.message import EmailMessage
 from io import BytesIO
 from pathlib import Path
 
@@ -16,18 +17,28 @@ from infra.localisation.texts import ADDRESSES
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support import fork_server
-from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
+from tests.support.secret_mail import joining_code_sent_to
 from tests.web.conftest import check_accessibility, expect_on_board, new_page
 from tests.web.controls import click
 from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.joining import enter_code, send_details
-from tests.web.steps.mailbox import recipients, wait_for_mail
+from tests.web.steps.mailbox import messages_about, wait_for_mail
 
 YEAR = clock.today().year
 BRANCH = "1280"
 NAME = "Maja Ström"
 EMAIL = "maja@example.se"
 LINK = "https://pay.example/?amount=150&message=fee"
+
+
+def read_mailbox(system: System) -> dict[str, EmailMessage]:
+    """Return the mail by its id. The mailbox keeps it for a week, and the story takes two years."""
+    return {mail["Message-ID"]: mail for mail in messages_about(system, "")}
+
+
+def texts_to(address: str, received: dict[str, EmailMessage]) -> list[str]:
+    own_mail = [mail for mail in received.values() if mail["To"] == address]
+    return [mail.get_body(("plain",)).get_content() for mail in own_mail]
 
 
 def record_fee(system: System, member_id: object, year: int) -> None:
@@ -92,7 +103,6 @@ def end_membership(page: Page, system: System, registrar: Member) -> None:
     check_accessibility(page)
     click(dialog, "Avsluta medlemskapen")
     wait_for_mail(system, EMAIL, "Du är välkommen tillbaka")
-    assert sum(LINK in text for text in texts_sent_to(system, EMAIL)) == 3
 
 
 def reinstate(page: Page, system: System, treasurer: Member) -> None:
@@ -119,10 +129,16 @@ def test_member_is_asked_reminded_and_reinstated(browser: Browser, tmp_path: Pat
         ok(treasurer.call("PUT", "membership", exemption, {"is_fee_exempt": True}))
         with new_page(browser, system, reuse=False) as page:
             join_and_pay(page, system)
+        received = read_mailbox(system)
     with on_day(browser, system, date(YEAR + 1, 3, 20)) as page:
         remind(page, system, treasurer)
+    received |= read_mailbox(system)
     with on_day(browser, system, date(YEAR + 2, 2, 1)) as page:
         end_membership(page, system, registrar)
+        received |= read_mailbox(system)
+        assert sum(LINK in text for text in texts_to(EMAIL, received)) == 3
         reinstate(page, system, treasurer)
-        assert recipients(system, "Välkommen till").count(EMAIL) == 1
-        assert not [text for text in texts_sent_to(system, honorary.email) if "avgift" in text]
+    received |= read_mailbox(system)
+    subjects = [mail["Subject"] for mail in received.values() if mail["To"] == EMAIL]
+    assert sum("Välkommen till" in subject for subject in subjects) == 1
+    assert not [text for text in texts_to(honorary.email, received) if "avgift" in text]

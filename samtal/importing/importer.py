@@ -3,24 +3,25 @@
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from http import HTTPStatus
 from typing import Any, BinaryIO, NamedTuple
 
 import click
 
 from infra.core.chunks import in_chunks
 from infra.core.errors import Invalid, describe_errors, invalid
-from infra.programme.tree import KINDS, ROOT
+from infra.programme.tree import KINDS
 from infra.tables.cells import restore
 from infra.tables.days import SHAPES, DateOrder, Days
 from infra.tables.fields import convert
 from infra.tables.rejects import header_line, rejected_line
 from infra.tables.tables import Row, Table
-from samtal.client import Client, Json, Refused, Unreachable
+from infra.validation.schema import load
+from samtal.client import Client, Json, Unreachable
 from samtal.importing.summary import Summary
 from samtal.importing.upload import PURPOSE
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.unit_names import UnitNames
+from services.membership.register.lists.search import MAX_NUMBERS, NumbersRequest
 
 BATCH_SIZE = 1000
 
@@ -87,17 +88,26 @@ class Importer:
         first_rows: dict[RecordKey, int] = {}
         orders = dict.fromkeys(SHAPES, self.date_order) if self.date_order else {}
         days = Days(self._date_texts(table, columns), orders)
-        for row in table.records():
-            if row.problem:  # The file's reader could not make sense of the row.
-                yield Item(row, body={}, error=row.problem)
-                continue
-            try:
-                body = self._body(self._cells(row, columns), days)
-                remember_or_reject_repeat(first_rows, row.number, body)
-            except Invalid as error:
-                yield Item(row, body={}, error=describe_errors(error.detail, error.errors))
-            else:
-                yield Item(row, body)
+        for rows in in_chunks(table.records(), MAX_NUMBERS):
+            items = [self._read(row, columns, days) for row in rows]
+            member_ids = self._find_members(items)
+            for item in items:
+                try:
+                    if not item.error:
+                        _replace_member_number(item.body, member_ids)
+                        remember_or_reject_repeat(first_rows, item.row.number, item.body)
+                except Invalid as error:
+                    yield _rejected(item.row, error)
+                else:
+                    yield item
+
+    def _read(self, row: Row, columns: Columns, days: Days) -> Item:
+        if row.problem:  # The file's reader could not make sense of the row.
+            return Item(row, body={}, error=row.problem)
+        try:
+            return Item(row, self._body(self._cells(row, columns), days))
+        except Invalid as error:
+            return _rejected(row, error)
 
     def _cells(self, row: Row, columns: Columns) -> dict[str, str]:
         """Return the row's texts by field, with the defaults filled in."""
@@ -116,16 +126,8 @@ class Importer:
         if unit := body.get("unit", self.unit):
             body["unit"] = self._code_of_unit(unit)
         if "member_number" in body:
-            self._replace_member_number(body)
+            _check_member_number(body["member_number"])
         return body
-
-    def _replace_member_number(self, body: dict[str, Any]) -> None:
-        """Replace the member number with the id that the API needs. If a row has both, compare."""
-        member_id = self._id_of_member(body.pop("member_number"))
-        if "member_id" not in body:
-            body["member_id"] = member_id
-        elif body["member_id"].lower() != member_id:
-            raise invalid("member_number", "Another member than `member_id` has this number.")
 
     def _code_of_unit(self, text: str) -> str:
         # The service validates plain municipality codes itself, so they work without membership.
@@ -140,17 +142,14 @@ class Importer:
     def _units(self) -> UnitNames:
         return UnitNames(self.client.pages("membership", "/units"), KINDS)
 
-    def _id_of_member(self, number: str) -> str:
-        search = {"member_number": number, "unit": ROOT}
-        try:
-            response = self.client.post("membership", "/members/search", search, PURPOSE)
-        except Refused as error:
-            if error.status != HTTPStatus.UNPROCESSABLE_ENTITY:
-                raise
-            raise invalid("member_number", "Not a member number.") from error
-        if not response["items"]:
-            raise invalid("member_number", "No member has this number.")
-        return str(response["items"][0]["id"])
+    def _find_members(self, items: list[Item]) -> dict[str, str | None]:
+        """Map each of the rows' member numbers to its member's id, or to None."""
+        numbers = [item.body["member_number"] for item in items if "member_number" in item.body]
+        if not numbers:
+            return {}
+        search = {"member_numbers": numbers}
+        response = self.client.post("membership", "/member-numbers/search", search, PURPOSE)
+        return dict(zip(numbers, response["member_ids"], strict=True))
 
     def _send(self, batch: list[Item]) -> Iterator[tuple[Row, Json, str]]:
         """Send the valid rows. Yield every row with its result, and why it is rejected."""
@@ -162,6 +161,29 @@ class Importer:
             else:
                 result = next(results)
                 yield item.row, result, describe_errors("", result.get("errors", {}))
+
+
+def _rejected(row: Row, error: Invalid) -> Item:
+    return Item(row, body={}, error=describe_errors(error.detail, error.errors))
+
+
+def _check_member_number(number: str) -> None:
+    """Reject a number for which the service would refuse the search of the whole batch."""
+    try:
+        load(NumbersRequest, {"member_numbers": [number]})
+    except Invalid as error:
+        raise invalid("member_number", "Not a member number.") from error
+
+
+def _replace_member_number(body: dict[str, Any], member_ids: Mapping[str, str | None]) -> None:
+    """Replace the member number with the id that the API needs. If a row has both, compare."""
+    if "member_number" not in body:
+        return
+    member_id = member_ids[body.pop("member_number")]
+    if member_id is None:
+        raise invalid("member_number", "No member has this number.")
+    if body.setdefault("member_id", member_id).lower() != member_id:
+        raise invalid("member_number", "Another member than `member_id` has this number.")
 
 
 def build_body(types: Mapping[str, str], cells: Mapping[str, str], days: Days) -> dict[str, Any]:

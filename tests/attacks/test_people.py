@@ -94,6 +94,7 @@ ONLY = {
     "membership POST /members/{member_id}/leave": {REGISTRAR, CHAIR},
     "membership POST /lapses/endings": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
+    "membership POST /member-numbers/search": {REGISTRAR, CHAIR},
     "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},
     "membership GET /fee-system/changes": {REGISTRAR, CHAIR},
     "membership GET /member-list.csv": {REGISTRAR, CHAIR},

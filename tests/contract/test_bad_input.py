@@ -74,6 +74,7 @@ OF_THE_PAST = {
     "campaign POST /conversations/void",
     "membership POST /fees/search",
     "membership POST /members/search",
+    "membership POST /member-numbers/search",
     "membership POST /member-list/search",
     "membership POST /names/search",
     "membership POST /call-list/search",

@@ -83,7 +83,7 @@ EXCEPTIONS: dict[Guards, str] = {
     UNGUARDED: (
         # These change nothing.
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
-        "preview_clear_up "
+        "preview_clear_up search_member_numbers "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
         # An uploaded file lasts an hour. What is imported from it is recorded.
         "create_upload read_uploaded_table upload_file_part "

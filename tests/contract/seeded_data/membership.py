@@ -784,6 +784,9 @@ EXAMPLES = {
     "membership POST /fees/search": Example(
         lambda seeded: {"member_number": "7001", "unit": seeded.home}, replay="differs"
     ),
+    "membership POST /member-numbers/search": Example(
+        lambda seeded: {"member_numbers": ["7001"], "unit": seeded.home}, replay="differs"
+    ),
     "membership POST /members/search": Example(
         lambda seeded: {"name": "Öberg", "unit": seeded.home}, replay="differs"
     ),

@@ -41,6 +41,7 @@ export const limits = {
   NotedMentorship: {"unit": {"maxLength": 64}},
   NotedTask: {"unit": {"maxLength": 64}, "title": {"maxLength": 80}},
   NoticeRequest: {"texts": {"items": {"maxLength": 30000}}},
+  NumbersRequest: {"member_numbers": {"maxItems": 200, "items": {"maxLength": 40}}, "unit": {"maxLength": 64}},
   OutcomeRequest: {"outcome": {"maxLength": 5000}},
   PanelLinkRequest: {"token": {"maxLength": 100}},
   PanelRequest: {"token": {"maxLength": 100}, "rewarding": {"min": 1, "max": 5}, "voice_matters": {"min": 1, "max": 5}, "influence_local": {"min": 1, "max": 5}, "influence_regional": {"min": 1, "max": 5}, "influence_national": {"min": 1, "max": 5}},

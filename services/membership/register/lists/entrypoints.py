@@ -249,6 +249,28 @@ class ListEntrypoints(EntrypointsBase):
         ]
         return SearchResponse(items=results, truncated=len(hits) > MAX_FOUND)
 
+    @http(
+        "POST",
+        "/member-numbers/search",
+        PERSONAL_SCOPE,
+        writes=False,
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
+    def search_member_numbers(
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        body: search.NumbersRequest,
+        headers: RequiredPurpose,
+    ) -> search.NumbersResponse:
+        """Find the ids of many members by number. Each result is recorded in the access log."""
+        unit = body.unit or self.caller.unit
+        ids = search.search_numbers(session, tree, vault, unit, body.member_numbers)
+        self.member_view(session, headers.purpose).log(set(filter(None, ids)), "search")
+        return search.NumbersResponse(member_ids=ids)
+
     @http("GET", "/members/<uuid:member_id>/profile", NAMES_SCOPE)
     def get_member_profile(
         self, session: Session, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose

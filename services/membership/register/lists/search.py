@@ -6,18 +6,19 @@ logs therefore do not record the search.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import islice
+from itertools import chain, islice
 from typing import Annotated, Any, TypeVar
 from uuid import UUID
 
 from marshmallow import ValidationError
+from marshmallow.validate import Length
 from sqlalchemy import ColumnElement, Row, Select, select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
-from infra.database.queries import subtree_condition
+from infra.database.queries import among_condition, subtree_condition
 from infra.programme.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.prospects.models import Prospect
@@ -36,6 +37,10 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, ShownMemberResponse
 
 MAX_FOUND = 50
+
+MAX_NUMBERS = 200
+
+MemberNumber = Annotated[str, Text(max_length=40)]
 
 CANDIDATES_PER_PART = 1000
 
@@ -89,6 +94,20 @@ class SearchResponse:
     """Whether there are more matches. If so, narrow the search."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class NumbersRequest:
+    member_numbers: Annotated[list[MemberNumber], Length(max=MAX_NUMBERS)]
+    """The members' numbers in another register."""
+    unit: UnitCode | None = None
+    """The unit to search, with its descendants. The default is the token's unit."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class NumbersResponse:
+    member_ids: list[UUID | None]
+    """The member who has each number, in the request's order, or null if nobody has it."""
+
+
 def search_members(
     session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
 ) -> list[Member]:
@@ -98,28 +117,47 @@ def search_members(
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_index == number)
     if request.member_number:
-        conditions.append(_number_condition(session, tree, vault, unit, request.member_number))
+        [ids] = _find_holders(session, tree, vault, unit, [request.member_number])
+        conditions.append(Member.id.in_(ids))
     members = _search(session, vault, Member, request, Member.status == "member", *conditions)
     if len(members) <= MAX_FOUND:
         members += _search(session, vault, Member, request, Member.status == "left", *conditions)
     return members[: MAX_FOUND + 1]
 
 
-def _number_condition(
-    session: Session, tree: Tree, vault: Vault, unit: str, number: str
-) -> ColumnElement[bool]:
-    """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous.
+def search_numbers(
+    session: Session, tree: Tree, vault: Vault, unit: str, numbers: Sequence[str]
+) -> list[UUID | None]:
+    """Return, for each member number, the first member whom `search_members` would find."""
+    holders = _find_holders(session, tree, vault, unit, numbers)
+    query = select(Member.id).where(
+        among_condition(session, Member.id, {*chain(*holders)}),
+        Member.status.in_(("member", "left")),
+        shown_to_caller_condition(),
+    )
+    ordered_ids = session.scalars(query.order_by(Member.status != "member", Member.id))
+    ranks = {member_id: rank for rank, member_id in enumerate(ordered_ids)}
+    return [min(ranks.keys() & ids, key=ranks.__getitem__, default=None) for ids in holders]
+
+
+def _find_holders(
+    session: Session, tree: Tree, vault: Vault, unit: str, numbers: Sequence[str]
+) -> list[list[UUID]]:
+    """Return the members who have each number. Leading zeros may differ if that is unambiguous.
 
     For example, "7" finds member 007, unless another member has the number 7 or 07.
     """
-    exact_spelling = vault.index("member_number", number)
-    other_spellings = [vault.index("member_number", padded) for padded in other_paddings(number)]
-    ids_by_spelling = _find_by_numbers(session, tree, unit, [exact_spelling, *other_spellings])
-    if len(ids_by_spelling) == 1:
-        [ids] = ids_by_spelling.values()
-    else:
-        ids = ids_by_spelling.get(exact_spelling, [])
-    return Member.id.in_(ids)
+    spellings_of_numbers = [
+        [vault.index("member_number", spelling) for spelling in (number, *other_paddings(number))]
+        for number in numbers
+    ]
+    ids_by_spelling = _find_by_numbers(session, tree, unit, {*chain(*spellings_of_numbers)})
+    holders = []
+    for spellings in spellings_of_numbers:
+        used = [spelling for spelling in spellings if spelling in ids_by_spelling]
+        exact = spellings[0]
+        holders.append(ids_by_spelling.get(used[0] if len(used) == 1 else exact, []))
+    return holders
 
 
 def _find_by_numbers(
@@ -130,7 +168,7 @@ def _find_by_numbers(
     A merged duplicate's number finds the record that remains, unless a member has the number now.
     """
     query = select(Member.member_number_index, Member).where(
-        Member.member_number_index.in_(number_indexes)
+        among_condition(session, Member.member_number_index, number_indexes)
     )
     by_own_number: dict[bytes | None, list[UUID]] = defaultdict(list)
     by_duplicates_number: dict[bytes | None, list[UUID]] = defaultdict(list)

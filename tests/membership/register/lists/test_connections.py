@@ -31,6 +31,20 @@ def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) 
         assert membership.with_purpose(path, token=token).status_code == 403
 
 
+def test_many_numbers_are_searched_at_once(membership: Client) -> None:
+    padded_id = membership.post_member(unit="1280", member_number="0077001")["id"]
+    plain_id = membership.post_member(unit="1280", member_number="N-2")["id"]
+    outside_id = membership.post_member(unit="1281", member_number="N-3")["id"]
+    token = membership.token("membership:personal", "1280", subject="courses")
+    numbers = {"member_numbers": ["N-2", "N-3", "77001", "N-4", "N-2"]}
+
+    found = membership.with_purpose("/member-numbers/search", numbers, token)
+
+    assert found.json()["member_ids"] == [plain_id, None, padded_id, None, plain_id]
+    assert membership.readers(plain_id) == [("courses", "search")]
+    assert membership.readers(outside_id) == []
+
+
 def test_payment_for_a_duplicate_needs_the_remaining_records_unit(membership: Client) -> None:
     kept_id = membership.post_member()["id"]
     path = f"/members/{membership.post_member(unit='1281')['id']}"

@@ -285,6 +285,8 @@ def add_checkpoint_if_due(session: Session, old_head: int, head: int) -> None:
         return
     query = select(func.max(FEED.c.time)).where(FEED.c.position.between(after + 1, position))
     latest_time = session.scalars(query).one()
+    if latest_time is None:  # Somebody has deleted these events, which must not stop publishing.
+        return
     if last:
         latest_time = max(latest_time, last.latest_time)
     session.add(FeedCheckpoint(position=position, latest_time=latest_time))

@@ -190,5 +190,6 @@ def relations(plan: dict[str, Any]) -> Iterator[str]:
 def test_feed_is_not_partitioned_on_sqlite(database: Database) -> None:
     published(database, *range(1, 101))
     with database.read_only() as session:
-        names = session.scalars(text("SELECT name FROM sqlite_master WHERE name LIKE 'feed%'"))
-        assert set(names) == {"feed", "feed_head", "feed_epoch"}
+        query = "SELECT name FROM sqlite_master WHERE name LIKE 'feed%' AND type = 'table'"
+        names = session.scalars(text(query))
+        assert set(names) == {"feed", "feed_head", "feed_epoch", "feed_checkpoint"}

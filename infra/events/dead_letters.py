@@ -19,12 +19,12 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid5
 
-from sqlalchemy import LargeBinary, String, Text, func, select, update
+from sqlalchemy import LargeBinary, String, Text, func, select, text, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import DecodeError
 from infra.database import Base, UtcDateTime, insert_ignore
-from infra.database.clock_leaps import due_condition
+from infra.database.clock_leaps import due_condition, misdated_condition
 from infra.events.event import Event, decode
 from infra.events.feed_table import Entry
 from infra.localisation import clock
@@ -147,11 +147,16 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
     """Return the ids of the dead letters that are due for a retry, most overdue first."""
     query = (
         select(DeadLetter.id)
-        .where(DeadLetter.subscription == subscription, due_condition(DeadLetter.retry_at))
+        .where(DeadLetter.subscription == subscription)
         .order_by(DeadLetter.retry_at)
         .limit(limit)
     )
-    return list(session.scalars(query))
+    if session.get_bind().dialect.name == "postgresql":
+        # After a burst of failures the statistics are stale, and PostgreSQL would sort all rows.
+        session.execute(text("SET LOCAL enable_sort = off"))
+    # One query for both would read and sort all dead letters.
+    overdue = session.scalars(query.where(DeadLetter.retry_at <= clock.now())).all()
+    return list(overdue or session.scalars(query.where(misdated_condition(DeadLetter.retry_at))))
 
 
 def lock(session: Session, dead_letter_id: UUID, *, only_if_due: bool) -> DeadLetter | None:

@@ -116,7 +116,7 @@ def test_retries_read_few_dead_letters(filled: Filled) -> None:
     rows = f"""
         INSERT INTO dead_letter
             (id, subscription, body, error, attempts, first_failed_at, failed_at, retry_at)
-        SELECT {NUMBERED_ID}, 'training', '', '', 1, now(), now(), now() - interval '1 hour'
+        SELECT {NUMBERED_ID}, 'training', '', '', 1, now(), now(), '2020-01-01'
         {SERIES}"""
     database = filled("training", [], [rows])
     assert rows_read(database, partial(dead_letters.due, subscription="training")) < MAX_ROWS_READ

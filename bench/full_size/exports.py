@@ -5,6 +5,7 @@ from bench.full_size.meter import measure_job
 from bench.screens import LARGEST_BRANCH
 
 DOWNLOADS = (
+    ("membership", "/member-list.csv?unit=SE"),
     ("membership", f"/member-list.xlsx?unit={LARGEST_BRANCH}"),
     ("membership", f"/voting-roll?unit={LARGEST_BRANCH}"),
     ("campaign", "/conversations.csv"),

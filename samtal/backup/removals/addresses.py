@@ -51,12 +51,17 @@ def _read_changes(session: Session, cipher: Cipher) -> dict[str, list[Change]]:
     changes: dict[str, list[Change]] = defaultdict(list)
     # Going back in time from the present address, each change gives the address before it.
     emails: dict[UUID | None, str | None] = {}
+    # A former number is not stored, so only the latest change has a known number. No number is the
+    # safe choice for an edit that an import has overwritten.
+    renumbered_ids = set[UUID | None]()
     for change, encrypted in session.execute(query.order_by(SignInChange.at.desc())).all():
         # A merged duplicate has no details, but its merge has the address that it had.
         personal = cipher.decrypt_as(PersonalData, encrypted) if encrypted else PersonalData()
         email = emails.setdefault(change.member_id, personal.get("email"))
         if change.cause == NUMBER_CAUSE:
-            numbers: dict[str, Any] = {name: dict(personal).get(name) for name in NUMBER_FIELDS}
+            known = {} if change.member_id in renumbered_ids else dict(personal)
+            renumbered_ids.add(change.member_id)
+            numbers: dict[str, Any] = {name: known.get(name) for name in NUMBER_FIELDS}
             saved = _as_saved(change, numbers, is_imported=not _is_edited_number(session, change))
         else:
             saved = _as_saved(change, {"email": email}, is_imported=change.cause == "import")

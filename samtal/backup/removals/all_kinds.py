@@ -10,12 +10,15 @@ from samtal.backup.removals import (
     endings,
     erasures,
     keys,
+    merges,
     opt_outs,
     texts,
 )
 
 KINDS = (
-    # An erasure would delete a withdrawn form without telling the counters, so forms come first.
+    # What follows must reach only one of two people who were merged by mistake.
+    merges.UNDONE_MERGES,
+    # An erasure would delete a withdrawn form without telling the counters, so forms precede it.
     consents.INTEREST_FORMS,
     erasures.ERASURES,
     erasures.SIGNATURES,

@@ -3,13 +3,13 @@
 A restore is how a wrong import is undone. The change log says which operation ended a membership or
 moved a member, and an import ends a role only in one of those two ways.
 
-Undoing an end raises the record's revision. So if the backup has a higher revision than the
-replaced data, as it can when a restore is undone, the end has been taken back and is not repeated.
+Undoing an end raises the record's revision. So if the backup is newer than the replaced data, as
+when a restore is undone, an end with a lower revision has been taken back and is not repeated.
 """
 
 from collections import defaultdict
 from datetime import date
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 from uuid import UUID
 
 from sqlalchemy import select
@@ -21,6 +21,7 @@ from infra.programme.vocabulary import ELECTED_OFFICE
 from infra.security.encryption import Cipher
 from samtal.backup.removals.kind import Kind, Restored
 from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import PastMembership
 from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.notices import without_notice
 from services.membership.roles.corrections import void_role
@@ -37,6 +38,8 @@ class Departure(TypedDict):
     reason: str
     revision: int
     is_imported: bool
+    joined_on: NotRequired[str]
+    """The first day of the ended membership, if an import has since begun another."""
 
 
 class RoleEnd(TypedDict):
@@ -69,6 +72,11 @@ class _Authors:
         return [is_import for day, is_import in entries if day >= since]
 
 
+def _is_taken_back(restored: Restored, end: Departure | RoleEnd, revision: int | None) -> bool:
+    # Repeating other removals raises revisions too, so they are compared only if that is needed.
+    return not restored.history.has_had_backup and end["revision"] < (revision or 0)
+
+
 def _read_departures(session: Session, _: Cipher) -> dict[str, Departure]:
     """Return each former member's departure, also under the ids of their merged duplicates."""
     authors = _Authors(session, "membership_ended")
@@ -82,6 +90,7 @@ def _read_departures(session: Session, _: Cipher) -> dict[str, Departure]:
         )
         for member in session.execute(select(Member.id, *columns).filter_by(status="left"))
     }
+    departures |= _read_before_imported_rejoins(session, authors)
     merged = select(Member.id, Member.merged_into, Member.event_revision).filter_by(status="merged")
     duplicates = {duplicate.id: duplicate for duplicate in session.execute(merged)}
     for duplicate in duplicates.values():
@@ -93,16 +102,39 @@ def _read_departures(session: Session, _: Cipher) -> dict[str, Departure]:
     return {str(member_id): departure for member_id, departure in departures.items()}
 
 
+def _read_before_imported_rejoins(session: Session, authors: _Authors) -> dict[UUID, Departure]:
+    """Return the last departure of each member whom an import has made a member again."""
+    rejoins = _Authors(session, "membership_restored")
+    query = (
+        select(PastMembership, Member.event_revision)
+        .join(Member, Member.id == PastMembership.member_id)
+        .where(Member.status == "member")
+        .order_by(PastMembership.number)
+    )
+    return {
+        past.member_id: Departure(
+            left_on=str(past.left_on),
+            reason=past.reason,
+            revision=revision or 0,
+            is_imported=authors.is_latest_imported(past.member_id),
+            joined_on=str(past.joined_on),
+        )
+        for past, revision in session.execute(query)
+        if rejoins.is_latest_imported(past.member_id)
+    }
+
+
 def _repeat_departures(restored: Restored, departures: dict[str, Departure]) -> None:
     session = restored.session
-    current = select(Member.id, Member.event_revision, Member.previous_left_on)
+    current = select(Member.id, Member.event_revision, Member.previous_left_on, Member.joined_on)
     for member in session.execute(current.filter_by(status="member")).all():
         departure = departures.get(str(member.id))
-        if departure is None or departure["revision"] < (member.event_revision or 0):
+        if departure is None or _is_taken_back(restored, departure, member.event_revision):
             continue
         left_on = date.fromisoformat(departure["left_on"])
         has_rejoined_since = left_on <= (member.previous_left_on or date.min)
-        if has_rejoined_since:
+        is_other_membership = departure.get("joined_on") not in (None, str(member.joined_on))
+        if has_rejoined_since or is_other_membership:
             continue
         if departure["is_imported"]:
             restored.outcome.imported += 1
@@ -156,9 +188,10 @@ def _has_become_role(office: HeldRole, held_roles: list[HeldRole]) -> bool:
 
 def _repeat_role_ends(restored: Restored, ends: dict[str, RoleEnd]) -> None:
     session = restored.session
-    for held_role in session.scalars(select(HeldRole).filter_by(ended_on=None)).all():
+    query = select(HeldRole, HeldRole.revision).where(HeldRole.ended_on.is_(None))
+    for held_role, revision in session.execute(query).all():
         end = ends.get(str(held_role.id))
-        if end is None or end["revision"] < (held_role.revision or 0):
+        if end is None or _is_taken_back(restored, end, revision):
             continue
         if end["is_imported"]:
             restored.outcome.imported += 1

@@ -43,15 +43,19 @@ from services.membership.joining.prospects.submissions import withdraw_interest
 from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.joining.public_pages import PageSettings, PageSettingsRequest, set_page
 from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.contact_addresses import ContactAddress, set_contact_address
 from services.membership.organisation.units import lock_tree
+from services.membership.privacy.erasure import erase_member
 from services.membership.register.address_models import MembershipNotice, SignInChange
 from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.merging.merge_undo import void_merge
 from services.membership.register.merging.merges import merge_members
 from services.membership.register.moves import TransferRequest, transfer_member
 from services.membership.register.new_memberships import join
+from services.membership.register.rejoining import RejoinRequest, rejoin_member
 from services.membership.register.unions.union_contacts import UnionConsent, set_union_consent
 from services.membership.register.updates import update_member
 from services.membership.roles.corrections import void_role
@@ -161,6 +165,67 @@ def expelled_member_and_their_duplicate(open_: Open) -> Iterator[None]:
         assert session.scalars(select(MembershipNotice).filter_by(member_id=member_id)).all() == []
 
 
+@repeats("")
+def role_that_became_the_first(open_: Open) -> Iterator[None]:
+    """Voiding the first role raises the revision of the second."""
+    with open_("membership") as session:
+        first = add_role(session)
+        first_id, second = first.id, role_request(first.member_id, role="treasurer")
+        start_role(session, lock_tree(session), second)
+    yield
+    with open_("membership") as session:
+        void_role(session, session.get_one(HeldRole, first_id))
+        end_role(session, session.get_one(HeldRole, second.id), clock.today())
+    yield
+    with open_("membership") as session:
+        assert session.get_one(HeldRole, second.id).ended_on == clock.today()
+
+
+@repeats("void_merge")
+def people_who_were_merged_by_mistake(open_: Open) -> Iterator[None]:
+    with open_("membership") as session:
+        anna, bo, twin, expelled = (add_member(session) for _ in range(4))
+        role = add_role(session)
+        role_id, dismissed = role.id, role.member_id
+        for duplicate_id in (twin, bo, expelled, dismissed):
+            merge_members(session, VAULT, duplicate_id, anna, lambda _: None)
+    yield
+    with open_("membership") as session:
+        for duplicate_id in (dismissed, expelled, bo):
+            void_merge(session, lock_tree(session), VAULT, duplicate_id, lambda _: None)
+        end_role(session, session.get_one(HeldRole, role_id), clock.today())
+        leave(session, expelled)
+        leave(session, anna)
+        erase_member(session, VAULT, session.get_one(Member, anna), allow_all_units)
+    yield
+    with open_("membership") as session:
+        assert session.get_one(Member, anna).status == "erased"
+        assert session.get_one(Member, twin).merged_into == anna
+        assert session.get_one(Member, bo).status == "member"
+        assert details(session, bo)["name"]
+        assert session.get_one(Member, expelled).reason == "exclusion"
+        assert session.get_one(HeldRole, role_id).ended_on == clock.today()
+
+
+@repeats("")
+def departure_before_a_rejoin(open_: Open) -> Iterator[None]:
+    """The departure stands if an import brought the person back, but not if an officer did."""
+    with open_("membership") as session:
+        by_import, by_officer = (add_member(session) for _ in range(2))
+    yield
+    departure = DepartureRequest(left_on=clock.today() - timedelta(days=1), reason="own_request")
+    for member_id, operation in ((by_import, "apply_import"), (by_officer, "rejoin")):
+        with open_("membership") as session, on_behalf_of(session, "leave", None):
+            end_membership(session, session.get_one(Member, member_id), departure)
+        with open_("membership") as session, on_behalf_of(session, operation, None):
+            request = RejoinRequest(joined_on=clock.today(), unit=BRANCH, source="digital")
+            rejoin_member(session, lock_tree(session), session.get_one(Member, member_id), request)
+    yield
+    with open_("membership") as session:
+        assert session.get_one(Member, by_import).left_on == departure.left_on
+        assert session.get_one(Member, by_officer).status == "member"
+
+
 @repeats("transfer_member")
 def role_left_behind_in_a_transfer(open_: Open) -> Iterator[None]:
     with open_("membership") as session:
@@ -228,6 +293,22 @@ def changed_address_but_not_a_later_import(open_: Open) -> Iterator[None]:
         authors = select(SignInChange.who).filter_by(member_id=member_id, cause="edit")
         assert session.scalars(authors).all() == [str(registrar)]
         assert count_events(session, "address_changed", member_id) == 2
+
+
+@repeats("")
+def changed_number_that_an_import_replaced(open_: Open) -> Iterator[None]:
+    registrar = uuid4()
+    with open_("membership") as session:
+        member_id = add_member(session, member_number="6001")
+    yield
+    action = Action("change_member", str(registrar), "SE", is_person=True, record=str(member_id))
+    with acting_as(registrar, "SE", "registrar"), recording(action), open_("membership") as session:
+        edit(session, member_id, member_number="6002")
+    with open_("membership") as session:
+        edit(session, member_id, "import", member_number="6003")
+    yield
+    with open_("membership") as session:
+        assert details(session, member_id)["member_number"] is None
 
 
 @repeats("set_contact_address set_public_page")

@@ -41,7 +41,7 @@ NOT_REPEATED = {
         apply_import cancel_import remember_column_mapping import_areas void_area_import
     """,
     "only the roles and the access that it ends are repeated": """
-        change_unit merge_unit merge_member void_merge withdraw_task
+        change_unit merge_unit merge_member withdraw_task
     """,
     "it gives something, or gives it back": """
         approve_application confirm_joining_form confirm_subscription confirm_signature
@@ -114,7 +114,8 @@ def test_restore_gives_nothing_back(restored: Restore, case: Case) -> None:
 
 def test_restore_says_what_it_repeated_and_what_it_left(restored: Restore) -> None:
     repeated, left = restored.output.split("Not repeated, because an import did it:\n")
-    assert "  memberships ended: 2\n  roles ended: 3\n" in repeated
+    assert "  memberships ended: 4\n  roles ended: 6\n" in repeated
+    assert "  merges of members undone: 3\n" in repeated
     assert "  phones revoked: 1\n  calendar links revoked: 1\n" in repeated
     assert left.startswith("  memberships ended: 1\n  roles ended: 2\n  members' e-mail")
     assert "missing" not in left

@@ -6,7 +6,7 @@ changes are copied too, so a chair who appoints the member is still told who mad
 
 from collections import defaultdict
 from datetime import datetime, timedelta
-from typing import Any, TypedDict, cast
+from typing import Any, NotRequired, TypedDict, cast
 from uuid import UUID
 
 from sqlalchemy import select
@@ -16,10 +16,12 @@ from infra.database.change_log import ChangeEntry
 from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from samtal.backup.removals.kind import Kind, Restored
+from samtal.backup.removals.merges import read_duplicates
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData
 from services.membership.organisation.contact_addresses import ContactAddress, set_contact_address
 from services.membership.register.address_models import SignInChange
+from services.membership.register.addresses import address_of
 from services.membership.register.updates import repeat_sign_in_changes
 
 EMAIL_CAUSES = ("edit", "import", "merge", "merge_void")
@@ -39,6 +41,8 @@ class Change(TypedDict):
     former: str | None
     is_imported: bool
     details: dict[str, Any]
+    duplicate_ids: NotRequired[list[str]]
+    """The records that have been merged into the member."""
 
 
 def _read_changes(session: Session, cipher: Cipher) -> dict[str, list[Change]]:
@@ -54,6 +58,7 @@ def _read_changes(session: Session, cipher: Cipher) -> dict[str, list[Change]]:
     # A former number is not stored, so only the latest change has a known number. No number is the
     # safe choice for an edit that an import has overwritten.
     renumbered_ids = set[UUID | None]()
+    duplicates = read_duplicates(session)
     for change, encrypted in session.execute(query.order_by(SignInChange.at.desc())).all():
         # A merged duplicate has no details, but its merge has the address that it had.
         personal = cipher.decrypt_as(PersonalData, encrypted) if encrypted else PersonalData()
@@ -66,6 +71,8 @@ def _read_changes(session: Session, cipher: Cipher) -> dict[str, list[Change]]:
         else:
             saved = _as_saved(change, {"email": email}, is_imported=change.cause == "import")
             emails[change.member_id] = _email_before(cipher, change, email)
+        if change.member_id in duplicates:
+            saved["duplicate_ids"] = [str(key) for key in duplicates[change.member_id]]
         if not change.cause.startswith("merge"):
             changes[str(change.member_id)].insert(0, saved)
     return dict(changes)
@@ -121,6 +128,24 @@ def _repeat_changes(restored: Restored, changes_by_member: dict[str, list[Change
             repeat_sign_in_changes(
                 session, restored.vault, member, cast("PersonalData", details), rows
             )
+        _remove_from_duplicates(restored, edits)
+
+
+def _remove_from_duplicates(restored: Restored, edits: list[Change]) -> None:
+    """Take the replaced addresses from the member's duplicates, which are separate again."""
+    session, vault = restored.session, restored.vault
+    replaced = {
+        address_of(vault.decrypt(edit["former"].encode()))
+        for edit in edits
+        if edit["former"] and "email" in edit["details"]
+    }
+    for duplicate_id in edits[-1].get("duplicate_ids", ()):
+        duplicate = session.get(Member, UUID(duplicate_id))
+        if duplicate is None or duplicate.status not in ("member", "left"):
+            continue
+        if address_of(vault.decrypt(duplicate.personal)) in replaced:
+            with restored.repeat_one():
+                repeat_sign_in_changes(session, vault, duplicate, PersonalData(email=None), [])
 
 
 def _as_row(member: Member, change: Change) -> SignInChange:

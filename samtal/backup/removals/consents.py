@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.security.encryption import Cipher
 from samtal.backup.removals.kind import Kind, Restored, cleared_column, deleted_rows
+from samtal.backup.removals.merges import read_duplicates
 from services.campaign.activities.leader_offers import LeaderOffer
 from services.campaign.activities.models import Activity
 from services.campaign.hosting.offers import HostOffer
@@ -76,10 +77,12 @@ def _repeat_refusals(restored: Restored, days: dict[str, str]) -> None:
 
 def _read_without_union(session: Session, cipher: Cipher) -> list[str]:
     query = select(Member.id, Member.personal).where(Member.status.in_(("member", "left")))
+    duplicates = read_duplicates(session)
     return [
-        str(member.id)
+        str(record_id)
         for member in session.execute(query)
         if not cipher.decrypt_as(PersonalData, member.personal).get("union")
+        for record_id in (member.id, *duplicates.get(member.id, ()))
     ]
 
 

@@ -4,6 +4,8 @@ If the backup has Bo merged into Anna, one of them can sign in as both. Repeatin
 departure or erasure would also end Bo's membership, or erase him.
 """
 
+from uuid import UUID
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -11,9 +13,18 @@ from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from samtal.backup.removals.kind import Kind, Restored
 from services.membership.member_details.member import Member
+from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.register.merging.merge_undo import void_merge
 from services.membership.register.merging.snapshots import MergeDetails
 from services.membership.register.merging.undoable_merges import merges_latest_first
+
+
+def read_duplicates(session: Session) -> dict[UUID, list[UUID]]:
+    """Return the duplicates in each remaining record, which a backup may have as separate ones."""
+    remaining = select(Member.id).where(
+        Member.id.in_(select(Member.merged_into)), Member.status.in_(("member", "left"))
+    )
+    return {key: merged_ids_of(session, key)[1:] for key in session.scalars(remaining).all()}
 
 
 def _read(session: Session, _: Cipher) -> dict[str, str]:

@@ -10,6 +10,7 @@ from infra.core.chunks import in_chunks
 from infra.domain.organisation.merges import with_duplicates
 from infra.security.encryption import Cipher
 from samtal.backup.removals.kind import Kind, Restored
+from samtal.backup.removals.merges import read_duplicates
 from samtal.installation.migrate import open_database
 from services.mail.preferences.preferences import (
     Choice,
@@ -33,9 +34,12 @@ Saved = list[tuple[str, str, str]]
 
 def _read_recorded(session: Session, _: Cipher) -> Saved:
     """Read the opt-outs that others have recorded, which the mail service may not have yet."""
+    duplicates = read_duplicates(session)
     opt_outs = session.scalars(select(OptOut).where(OptOut.channel.in_(RECORDED_CHANNELS)))
     return [
-        (str(opt_out.member_id), opt_out.channel, str(opt_out.recorded_at)) for opt_out in opt_outs
+        (str(person_id), opt_out.channel, str(opt_out.recorded_at))
+        for opt_out in opt_outs
+        for person_id in (opt_out.member_id, *duplicates.get(opt_out.member_id, ()))
     ]
 
 

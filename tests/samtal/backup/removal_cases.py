@@ -42,6 +42,7 @@ from services.membership.joining.prospects.models import WITHDRAWN, InterestSubm
 from services.membership.joining.prospects.submissions import withdraw_interest
 from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.joining.public_pages import PageSettings, PageSettingsRequest, set_page
+from services.membership.member_details.contact_flags import OptOut, record_opt_outs
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.schemas import MemberPatch
@@ -309,6 +310,30 @@ def changed_number_that_an_import_replaced(open_: Open) -> Iterator[None]:
     yield
     with open_("membership") as session:
         assert details(session, member_id)["member_number"] is None
+
+
+@repeats("")
+def duplicate_that_the_restore_brings_back(open_: Open) -> Iterator[None]:
+    """What was taken away from the merged member is taken from the duplicate too."""
+    with open_("membership") as session:
+        member_id, duplicate_id = (
+            add_member(session, name=name, email="lost@example.se") for name in ("Eva Ek", "E Ek")
+        )
+        union = {"organisation": "Kommunal", "official": False, "consent_at": str(clock.now())}
+        personal: Any = details(session, duplicate_id) | {"union": union}
+        session.get_one(Member, duplicate_id).personal = VAULT.encrypt(personal)
+    yield
+    with open_("membership") as session:
+        merge_members(session, VAULT, duplicate_id, member_id, lambda _: None)
+    with open_("membership") as session:
+        edit(session, member_id, email="eva@example.se", union=None)
+        record_opt_outs(session, [(member_id, "calls")], clock.now())
+    yield
+    with open_("membership") as session:
+        assert details(session, member_id)["email"] == "eva@example.se"
+        assert details(session, duplicate_id)["email"] is None
+        assert details(session, duplicate_id)["union"] is None
+        assert session.get(OptOut, (duplicate_id, "calls")) is not None
 
 
 @repeats("set_contact_address set_public_page")

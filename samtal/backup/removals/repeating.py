@@ -1,9 +1,11 @@
 """Repeats the saved removals in the restored data, and writes the report for the operator."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from datetime import datetime
 
+import structlog
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
@@ -39,7 +41,8 @@ def repeat_removals(settings: Config, taken_at: datetime) -> str:
             report = _describe_missing(KINDS, taken_at, cause)
             gaps = None
         else:
-            report = _repeat(settings, removals, taken_at)
+            with _only_warnings_logged():
+                report = _repeat(settings, removals, taken_at)
             gaps = removals.get("log_gaps")
         with database.transaction() as session:
             readings.record_gaps(session, taken_at, gaps)
@@ -52,6 +55,17 @@ def repeat_removals(settings: Config, taken_at: datetime) -> str:
     with open_database(settings, "mail") as database, database.transaction() as session:
         session.execute(update(FeedHead).values(restored_at=clock.now()))
     return "\n".join(report)
+
+
+@contextmanager
+def _only_warnings_logged() -> Iterator[None]:
+    """The services' use cases log their events, and those lines would bury the report."""
+    usual = structlog.get_config()["wrapper_class"]
+    structlog.configure(wrapper_class=structlog.make_filtering_bound_logger("WARNING"))
+    try:
+        yield
+    finally:
+        structlog.configure(wrapper_class=usual)
 
 
 def _has_leader(session: Session) -> bool:

@@ -67,6 +67,7 @@ def test_decisions_are_repeated_and_the_import_is_undone(
 
     assert "  memberships ended: 1\n  roles ended: 1\n" in output
     assert "because an import did it:\n  memberships ended: 1\n" in output
+    assert "events_committed" not in output
     known_ends = databases.execute("SELECT ended_on FROM known_role", database="backup_access")
     assert known_ends.split() == [today]
     with samtal.running() as system:

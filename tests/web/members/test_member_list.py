@@ -1,13 +1,16 @@
 """Officers work from the lists on `/members`."""
 
+import csv
 from datetime import timedelta
 from typing import Any
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from infra.localisation.clock import now, rfc3339, today
-from tests.access.client import ok
+from services.membership.register.lists.list_export import MAX_EXPORTED_MEMBERS
+from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.workbooks import cells
 from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.menus import choose_more
@@ -74,6 +77,28 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     expect(page.locator(".audience")).to_contain_text("Saknar e-postadress: 2")
 
 
+def test_list_that_is_too_long_for_excel_comes_as_csv(page: Page, embedded: System) -> None:
+    def overstate_count(route: Route) -> None:
+        route.fulfill(json=route.fetch().json() | {"all": MAX_EXPORTED_MEMBERS + 1})
+
+    unit = unused_branch()
+    dialog = page.get_by_role("dialog")
+    Member(embedded, unit, name="Åsa Öberg", member_number="00417")
+    sign_in(page, embedded, "registrar", unit, name="Rut Käll", member_number="00418")
+    page.route("**/member-list/counts?*", overstate_count)
+    page.goto("/members")
+
+    choose_more(page, "Exportera listan")
+    expect(dialog).to_contain_text("blir en CSV-fil")
+    with page.expect_download() as download:
+        dialog.get_by_role("button", name="Exportera").click()
+
+    assert download.value.suggested_filename.endswith(".csv")
+    rows = csv.DictReader(download.value.path().read_text("utf-8").splitlines())
+    numbers = {row["Namn"]: row["Medlemsnummer"] for row in rows}
+    assert numbers == {"Åsa Öberg": "00417", "Rut Käll": "00418"}
+
+
 def test_welcome_officer_registers_and_invites_member(page: Page, embedded: System) -> None:
     starts_at = now() + timedelta(days=9)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
@@ -105,7 +130,7 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
             field.select_option(field.get_by_text(title).get_attribute("value"))
         page.get_by_role("button", name="Bjud in 1 medlem").click()
         expect(page.get_by_role("dialog")).to_have_count(0)
-        expect(page.get_by_text("når ingen med e-post. En medlem saknar")).to_be_visible()
+        expect(page.get_by_text("når ingen med e-post. En person saknar")).to_be_visible()
 
     messages = embedded.call("GET", "mail", f"/messages?unit={SMALL_BRANCH}").json()["items"]
     assert {message["subject"] for message in messages} == {"Byskolan", "Tala"}

@@ -38,9 +38,11 @@ const EXPORT_TIMEOUT_MS = 600_000;
  * @param {number} count
  */
 function exportList(list, count) {
+  const isCsv = count > MAX_IN_WORKBOOK;
+  const csvNote = isCsv ? ` ${t("members.export_as_csv")}` : "";
   const question = {
     title: t("members.export_ask", { count }),
-    message: t("members.export_about"),
+    message: t("members.export_about") + csvNote,
     confirmLabel: t("members.export"),
     isDestructive: false,
   };
@@ -49,7 +51,7 @@ function exportList(list, count) {
     const purpose = MEMBER_PURPOSES.export; // Members see this in the log of who has read their details.
     const options = { query, purpose, timeoutMs: EXPORT_TIMEOUT_MS };
     const name = `${t("members.file")}-${query.unit}-${today()}`;
-    if (count > MAX_IN_WORKBOOK) await download("/membership/member-list.csv", options, `${name}.csv`);
+    if (isCsv) await download("/membership/member-list.csv", options, `${name}.csv`);
     else await download("/membership/member-list.xlsx", options, `${name}.xlsx`);
     return { successMessage: t("members.exported") };
   });

@@ -1,14 +1,17 @@
 """Files of election districts and lists of addresses, also bad ones."""
 
+import math
 from pathlib import Path
 from typing import Any
 
 from playwright.sync_api import Browser, Page, expect
 
 from infra.domain.file_parts import MAX_FILE_BYTES
-from tests.campaign.areas.shapes import square
+from services.campaign.areas.election_districts import MAX_BORDER_VALUES
+from tests.campaign.areas.shapes import EAST, NORTH, square
 from tests.campaign.uploads.workbooks import workbook_with_old_list
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
@@ -65,6 +68,35 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
     cells = row_of(page, "Valdistrikt", "Öarna").get_by_role("cell")
     expect(cells).to_contain_text(["80 %", "40 %", "80"])
     check_accessibility(page)
+
+
+def circle(east: float, north: float, point_count: int) -> list[list[float]]:
+    angles = [math.tau * step / point_count for step in range(point_count)]
+    ring = [[east + 190 * math.cos(angle), north + 190 * math.sin(angle)] for angle in angles]
+    return [*ring, ring[0]]
+
+
+def test_city_with_more_points_than_a_request_holds_is_mapped(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    district_count = 60
+    values_per_point = 3
+    point_count = MAX_BORDER_VALUES // values_per_point // district_count + 1
+    districts = []
+    for number in range(district_count):
+        row, column = divmod(number, 10)
+        ring = circle(EAST + 400 * column, NORTH + 400 * row, point_count)
+        districts.append(district(f"{unit}{101 + number:04}", f"Kvarter {number}", ring))
+    sign_in(page, embedded, "programme_officer", unit)
+    page.goto("/doors/districts")
+    click(page, "Läs in gränser")
+
+    send_file(page, borders(*districts))
+
+    expect(
+        page.get_by_text(f"{district_count} valdistrikt är inlästa.", exact=True)
+    ).to_be_visible()
+    page.goto("/doors")
+    expect(page.locator("path[data-level]")).to_have_count(district_count)
 
 
 def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded: System) -> None:

@@ -59,18 +59,20 @@ def test_member_page_lists_merges_and_a_refusal_leads_to_the_later_one(
     page: Page, embedded: System
 ) -> None:
     unit = unused_branch()
-    kept, first, second = (
+    kept, first, second, next_in_line = (
         join(embedded, name=name, unit=unit, joined_on="2020-01-01", email=None)
-        for name in ("Anna Alm", "Bo Berg", "Cia Carlsson")
+        for name in ("Anna Alm", "Bo Berg", "Cia Carlsson", "Dan Dahl")
     )
     embedded.settle()
     activity = f"/activities/{plan_activity(embedded, unit, 'Fika')}"
-    call(embedded, activity, {"capacity": 1}, "PATCH")
-    for member in (kept, first):
+    call(embedded, activity, {"capacity": 2}, "PATCH")
+    # The merge frees Bo's seat, and Dan gets it from the waiting list.
+    for member in (kept, first, next_in_line):
         call(embedded, f"{activity}/signups", {"member_id": member.removeprefix("/members/")})
     for duplicate in (first, second):
         into = {"into": kept.removeprefix("/members/")}
         assert embedded.call("POST", "membership", f"{duplicate}/merge", into).ok
+    embedded.settle()
     sign_in(page, embedded, "registrar", unit)
     page.goto(kept)
 

@@ -12,7 +12,7 @@ theme:
   palette:
     - {media: "(prefers-color-scheme: light)", scheme: default, primary: red}
     - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: red}
-# The first level is the reader, and the second is the reader's need. docs/index.md has the same order.
+# The first level is the reader, and the second is the reader's need.
 nav:
   - Start: index.md
   - reform-programme.md
@@ -72,7 +72,6 @@ nav:
               - rules/sizes.md
               - rules/personal-data.md
           - goals.md
-          - screens.md
       - Explanation:
           - data-protection.md
   - Members:

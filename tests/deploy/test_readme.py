@@ -1,9 +1,8 @@
-"""Runs the README's requests and subscriber as written, and compares the event that it shows."""
+"""Runs the README's requests as written, and compares the event that it shows."""
 
 import json
 import re
 import subprocess
-import sys
 from collections.abc import Iterator, Mapping
 from contextlib import closing
 from pathlib import Path
@@ -15,7 +14,6 @@ from infra.config import DEFAULT_PORTS, SERVICES
 from tests.fixed_clock import MACHINE_CLOCK
 from tests.support import process
 from tests.support.process import PROJECT, TIMEOUT_SECONDS, ServiceProcess, eventually
-from tests.support.ticker import running
 
 pytestmark = pytest.mark.servers("curl")
 
@@ -33,16 +31,15 @@ def listings(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", README, re.DOTALL)
 
 
-def test_readme_request_causes_shown_event_and_reaches_goals_and_subscriber(
-    samtal: ServiceProcess, tmp_path: Path
-) -> None:
-    [report, read_counter], [subscriber], [shown] = map(listings, ("sh", "python", "json"))
+def test_readme_request_causes_shown_event_and_reaches_goals(samtal: ServiceProcess) -> None:
+    report, read_counter = listings("sh")
+    [shown] = listings("json")
     site = f"http://localhost:{DEFAULT_PORTS['access']}"
 
     def shell(script: str, env: Mapping[str, str]) -> str:
         return subprocess.check_output(["bash", "-euc", script], cwd=PROJECT, env=env, text=True)
 
-    # The later listings use the variables that the first one exports.
+    # The second listing uses the variables that the first one exports.
     script = report.replace(site, samtal.url("access")) + 'echo " $SAMTAL $TOKEN"'
     *_, url, token = shell(script, samtal.env).split()
     env = {**samtal.env, "SAMTAL": url, "TOKEN": token}
@@ -52,10 +49,6 @@ def test_readme_request_causes_shown_event_and_reaches_goals_and_subscriber(
         return [json.loads(shell(counter_script, env))["value"] for counter_script in scripts]
 
     eventually(lambda: read_counters() == [3, 3, 3], "the report is counted at three levels")
-
-    [line] = re.findall(r"`(\d+ conversations in \d+)`", README)
-    with running([sys.executable, "-c", subscriber], tmp_path, env) as read_output:
-        eventually(lambda: line in read_output(), line)
 
     feed = f"{url}/campaign/events?names=conversation_logged"
     headers = {"Authorization": f"Bearer {token}"}

@@ -1,9 +1,10 @@
-"""Runs the tutorial's commands as written and compares their output with the tutorial."""
+"""Runs the tutorial's commands and subscriber as written, and compares their output with it."""
 
 import os
 import re
 import signal
 import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -13,6 +14,7 @@ import requests
 from infra.config import DEFAULT_PORTS, SERVICES
 from tests.servers import free_ports
 from tests.support.process import PROJECT, environment, eventually
+from tests.support.ticker import running
 
 # Matches a command block and its optional expected output, where `…` is a wildcard.
 STEP = re.compile(r"```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
@@ -59,18 +61,26 @@ def ready(port: int) -> bool:
         return False
 
 
+def with_ports(listing: str, ports: dict[str, int]) -> str:
+    """Replace the default ports in one of the tutorial's listings."""
+    for name, port in DEFAULT_PORTS.items():
+        listing = listing.replace(f"127.0.0.1:{port}", f"127.0.0.1:{ports[name]}")
+    return listing
+
+
 def test_tutorial_starts_with_setup_command() -> None:
     assert START.startswith(SET_UP)
 
 
 @pytest.mark.servers("curl")
 def test_each_tutorial_step_prints_documented_output(
-    env: dict[str, str], ports: dict[str, int]
+    env: dict[str, str], ports: dict[str, int], tmp_path: Path
 ) -> None:
-    script = f"\necho; echo '{MARK}'\n".join(commands for commands, _ in STEPS)
+    blocks = [commands for commands, _ in STEPS]
+    # The subscriber needs the token that the steps export.
+    script = f"\necho; echo '{MARK}'\n".join([*blocks, "printenv TOKEN"])
     script = script.replace(HOME, env["SAMTAL_HOME"])
-    for name, port in DEFAULT_PORTS.items():
-        script = script.replace(f"127.0.0.1:{port}", f"127.0.0.1:{ports[name]}")
+    script = with_ports(script, ports)
     result = subprocess.run(
         ["bash", "-euc", script],
         cwd=PROJECT,
@@ -81,7 +91,13 @@ def test_each_tutorial_step_prints_documented_output(
         check=False,
     )
     assert result.returncode == 0, result.stderr
-    answers = result.stdout.split(MARK)
+    *answers, token = result.stdout.split(MARK)
     for (commands, shown), answer in zip(STEPS, answers, strict=True):
         pattern = ".*".join(map(re.escape, shown.strip().split("…")))
         assert re.search(pattern, answer, re.DOTALL), f"{commands}\n{answer}"
+
+    [subscriber] = re.findall(r"```python\n(.*?)```", TUTORIAL, re.DOTALL)
+    [line] = re.findall(r"`(\d+ conversations in \d+)`", TUTORIAL)
+    command = [sys.executable, "-c", with_ports(subscriber, ports)]
+    with running(command, tmp_path, env | {"TOKEN": token.strip()}) as read_output:
+        eventually(lambda: line in read_output(), line)

@@ -92,6 +92,7 @@ nav:
           - operating/import.md
           - operating/monitor.md
           - operating/back-up.md
+          - operating/kubernetes.md
           - operating/rented-servers.md
           - operating/failover.md
           - operating/upgrade.md

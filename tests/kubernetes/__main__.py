@@ -126,7 +126,7 @@ def say(text: str) -> None:
 
 def read_guide(words: str) -> str:
     """Return the guide's block of commands that contains these words."""
-    blocks = BLOCK.findall((FOLDER / "install.md").read_text("utf-8"))
+    blocks = BLOCK.findall((FOLDER / "kubernetes.md").read_text("utf-8"))
     [block] = [block for _, block in blocks if words in block]
     return block
 

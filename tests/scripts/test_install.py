@@ -46,4 +46,4 @@ def test_summary_and_guide_name_the_size_that_a_proxy_must_allow(tmp_path: Path)
     summary = run_steps(tmp_path, "", steps)
     guide = (PROJECT / "docs/operating/install.md").read_text(encoding="utf-8")
     assert "on to http://127.0.0.1:8180," in summary
-    assert re.findall(r"requests of (\d+) MB", summary + guide) == [str(MAX_BODY // 10**6)] * 3
+    assert re.findall(r"requests of (\d+) MB", summary + guide) == [str(MAX_BODY // 10**6)] * 2

@@ -1,4 +1,4 @@
-# Deploys Samtal's services. You provide PostgreSQL, RabbitMQ and an Ingress: docs/operating/install.md.
+# Deploys Samtal's services. You provide PostgreSQL, RabbitMQ and an Ingress: docs/operating/kubernetes.md.
 # Edit only this file, then: kubectl apply --kustomize infra/deploy/kubernetes
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -97,7 +97,6 @@ nav:
           - operating/failover.md
           - operating/upgrade.md
           - operating/one-service.md
-          - operating/scale.md
           - operating/runbook.md
       - Reference:
           - operating/configure.md

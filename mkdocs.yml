@@ -100,6 +100,7 @@ nav:
           - operating/runbook.md
       - Reference:
           - operating/configure.md
+          - operating/log-events.md
           - compatibility.md
       - Explanation:
           - security.md

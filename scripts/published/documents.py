@@ -24,7 +24,7 @@ from scripts.published import (
 from scripts.published.schema import Schema
 
 SCHEMAS = Path("docs/events")
-OPERATING = Path("docs/operating/monitor.md")
+LOG_EVENTS = Path("docs/operating/log-events.md")
 GOALS = Path("docs/goals.md")
 COMPATIBILITY = Path("docs/compatibility.md")
 STORED_EVENTS = formats.FOLDER / "events.txt"
@@ -106,13 +106,13 @@ def obsolete_schemas(root: Path, files: dict[Path, str]) -> list[Path]:
 
 
 def _pages_with_tables(root: Path) -> dict[Path, str]:
-    operating = (root / OPERATING).read_text(encoding="utf-8")
-    operating = _replace_part(operating, "log events", log_events.markdown_table())
+    logged = (root / LOG_EVENTS).read_text(encoding="utf-8")
+    logged = _replace_part(logged, "log events", log_events.markdown_table())
     goals = (root / GOALS).read_text(encoding="utf-8")
     goals = _replace_part(goals, "goals", goal_definitions.goals_table())
     promises = (root / COMPATIBILITY).read_text(encoding="utf-8")
     promises = _replace_part(promises, "formats", formats.markdown_table(root))
-    return {OPERATING: operating, GOALS: goals, COMPATIBILITY: promises}
+    return {LOG_EVENTS: logged, GOALS: goals, COMPATIBILITY: promises}
 
 
 def _service_readmes(root: Path) -> dict[Path, str]:

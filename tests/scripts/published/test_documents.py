@@ -90,7 +90,7 @@ def resolved(document: Any, reference: str) -> Any:
 @pytest.fixture
 def tree(tmp_path: Path) -> Path:
     """A temporary copy of the generated documents."""
-    for folder in (documents.SCHEMAS, documents.OPERATING.parent, documents.DEMO_CATALOGUE.parent):
+    for folder in (documents.SCHEMAS, documents.LOG_EVENTS.parent, documents.DEMO_CATALOGUE.parent):
         shutil.copytree(PROJECT / folder, tmp_path / folder)
     for name in ("docs/events.md", "docs/asyncapi.yaml", "docs/goals.md", documents.COMPATIBILITY):
         shutil.copy(PROJECT / name, tmp_path / name)

@@ -135,7 +135,6 @@ nav:
           - contributing/make-a-release.md
           - before-a-pilot.md
       - Reference:
-          - contributing/layout.md
           - style.md
       - Explanation:
           - architecture.md

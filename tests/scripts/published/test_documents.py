@@ -94,7 +94,7 @@ def tree(tmp_path: Path) -> Path:
         shutil.copytree(PROJECT / folder, tmp_path / folder)
     for name in ("docs/events.md", "docs/asyncapi.yaml", "docs/goals.md", documents.COMPATIBILITY):
         shutil.copy(PROJECT / name, tmp_path / name)
-    for folder in ("web/help", "docs/releases"):
+    for folder in ("web/help", "web/api/limits", "docs/releases"):
         shutil.copytree(PROJECT / folder, tmp_path / folder)
     return tmp_path
 

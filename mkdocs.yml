@@ -72,6 +72,7 @@ nav:
               - rules/sizes.md
               - rules/personal-data.md
           - goals.md
+          - unencrypted-text.md
       - Explanation:
           - data-protection.md
   - Members:

@@ -5,7 +5,7 @@ its own, in a request that is otherwise valid. The test then reads the service's
 without the data key. It passes a field in one of four cases:
 
 - The marker is stored encrypted.
-- The marker is in clear text, and `docs/data-protection.md` lists the field.
+- The marker is in clear text, and `docs/unencrypted-text.md` lists the field.
 - The field refuses the marker: its pattern forbids it, or the same request passes without it.
 - The marker is not stored, and `NOT_STORED` says why.
 

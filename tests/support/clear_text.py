@@ -9,8 +9,7 @@ from pathlib import Path
 
 from tests.support.process import PROJECT
 
-PAGE = "docs/data-protection.md"
-HEADING = "## Text that is not encrypted"
+PAGE = "docs/unencrypted-text.md"
 IN_BACKTICKS = re.compile("`(.+?)`")
 FERNET_PREFIX = b"gAAAAA"
 
@@ -27,9 +26,8 @@ class Fate(Enum):
 def reviewed_fields(prefix: str) -> set[str]:
     """Return the page's fields that begin with `prefix`, such as `/campaign/activities title`."""
     page = (PROJECT / PAGE).read_text("utf-8")
-    section = page.partition(HEADING)[2].partition("\n#")[0]
     reviewed = set()
-    for line in section.splitlines():
+    for line in page.splitlines():
         if line.startswith("|"):
             _, _, fields, places, _ = line.split("|")
             for place in IN_BACKTICKS.findall(places):

@@ -1,4 +1,4 @@
-"""A service that reads uploaded files shares its container with the reader's process."""
+"""A container has room for its second process, which reads a file or catches up a restore."""
 
 import pytest
 import yaml
@@ -11,7 +11,7 @@ SERVICE_MB = 430
 
 NEEDED_MB = SERVICE_MB + MAX_MEMORY_BYTES / 2**20
 
-pytestmark = pytest.mark.parametrize("service", ["membership", "campaign"])
+pytestmark = pytest.mark.parametrize("service", ["membership", "campaign", "watch"])
 
 
 def test_compose_leaves_a_fifth_to_spare(service: str) -> None:

@@ -262,6 +262,8 @@ items:
             - <<: *container
               name: samtal
               args: [samtal, watch, /backups]
+              # A restore in this pod runs all six services beside the command.
+              resources: *with_reader
               envFrom: [*settings, *platform, *relay]
               env:
                 - *data_key

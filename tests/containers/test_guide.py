@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Iterator
+from typing import Any
 
 import pytest
 import requests
 
 from tests.containers.machine import OPERATOR, SENDER, Machine
-from tests.containers.stack import Stack
+from tests.containers.stack import BRANCH, Stack, report
 from tests.servers.smtp import PASSWORD, USER
 from tests.support.operating_guide import FOLDER, shell_blocks
 from tests.support.process import eventually
@@ -29,6 +30,23 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
         yield stack
 
 
+def post(machine: Machine, path: str, body: object) -> Any:
+    machine.stack.authorise()
+    root = str(machine.authority.root)
+    response = machine.stack.http.post(machine.site + path, json=body, verify=root, timeout=60)
+    assert response.ok, response.text
+    return response.json()
+
+
+def prepare_completions(machine: Machine, block: str) -> None:
+    """Plan the course session that the block names, and list the register's member in its file."""
+    [(session_id, day)] = re.findall(r"--session (\S+) --on (\S+)", block)
+    course = post(machine, "/training/courses", {"kind": "member_education", "title": "Grundkurs"})
+    plan = {"id": session_id, "course_id": course["id"], "unit": BRANCH, "starts_on": day}
+    post(machine, "/training/sessions", plan | {"mode": "physical", "open": False})
+    (machine.stack.folder / "participants.csv").write_text("member_number\n7003\n", "utf-8")
+
+
 def type_block(machine: Machine, block: str) -> str:
     """Run the commands with what the guide leaves to the operator, and return their output."""
     before = ["set -eo pipefail", f"cd {machine.stack.folder}"]
@@ -48,8 +66,16 @@ def type_block(machine: Machine, block: str) -> str:
         address = f"{machine.site}/metrics/goals"
         root = str(machine.authority.root)
         request_id = requests.get(address, verify=root, timeout=60).headers["X-Request-Id"]
+        before.append(f"ID={request_id}")
+    if "samtal logs follow" in block:
         # The command would read the logs from the pipe that carries the answers.
-        before += [f"ID={request_id}", "exec </dev/null"]
+        before.append("exec </dev/null")
+    if "logs follow 1280" in block:
+        post(machine, "/campaign/conversations", report(count=12))
+    if "$URL" in block:
+        before += [f"URL={machine.site}", f"export CURL_CA_BUNDLE={machine.authority.root}"]
+    if "import completions" in block:
+        prepare_completions(machine, block)
     result = machine.type("\n".join([*before, block]), *answers)
     assert result.returncode == 0, result.stdout
     return result.stdout

@@ -1,8 +1,8 @@
 """Runs the restored services until each has handled the others' events."""
 
+import random
 import socket
 import time
-from contextlib import ExitStack
 from dataclasses import replace
 
 import click
@@ -15,10 +15,16 @@ from samtal.demo.server_process import LOG_FILE, serving, wait_until_ready
 POLL_SECONDS = 0.5
 STALL_TIMEOUT_SECONDS = 300.0
 
+PRIVATE_PORTS = range(5_000, 8_000)
+"""Below the ports that the system gives to outgoing connections.
+
+The first services to start open many connections, which could take the port of a later service.
+"""
+
 
 def catch_up(settings: Config) -> None:
     """Run the services on private ports, hidden from users, until they have handled all events."""
-    private = replace(settings, addresses=_free_addresses(), listen=None)
+    private = replace(settings, addresses=free_addresses(), listen=None)
     client = Client(private, ["metrics:read", "events:read", "ops"])
     # Hold all mail for now, because this process may lack the mail server's settings.
     with serving(private, SAMTAL_MAIL_RATE="0") as process:
@@ -26,13 +32,18 @@ def catch_up(settings: Config) -> None:
         _wait_until_current(private, client)
 
 
-def _free_addresses() -> dict[str, str]:
-    addresses = {}
-    with ExitStack() as stack:
-        for service in SERVICES:
-            listener = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
-            addresses[service] = f"127.0.0.1:{listener.getsockname()[1]}"
-    return addresses
+def free_addresses() -> dict[str, str]:
+    # The order is random, so that two restores on one machine seldom choose the same ports.
+    free_ports = filter(_is_free, random.sample(PRIVATE_PORTS, len(PRIVATE_PORTS)))
+    return {service: f"127.0.0.1:{next(free_ports)}" for service in SERVICES}
+
+
+def _is_free(port: int) -> bool:
+    try:
+        socket.create_server(("127.0.0.1", port)).close()
+    except OSError:
+        return False
+    return True
 
 
 def _wait_until_current(settings: Config, client: Client) -> None:

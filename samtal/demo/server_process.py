@@ -39,7 +39,8 @@ def serving(settings: Config, **variables: str) -> Iterator[Process]:
         # Start a new process session, so that Ctrl-C reaches only the parent, which then sends
         # SIGTERM.
         process = subprocess.Popen(
-            [sys.executable, "-m", "samtal", "run"],
+            # Without -P, a clone in the current folder would replace the installed version.
+            [sys.executable, "-P", "-m", "samtal", "run"],
             env=inherited | addresses | variables,
             stdin=subprocess.DEVNULL,
             stdout=log,

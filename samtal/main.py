@@ -10,7 +10,6 @@ from logging.handlers import BufferingHandler
 import click
 
 from infra.core.errors import ConfigError
-from samtal.installation.installed_services import require_all_services
 
 # eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
@@ -98,8 +97,9 @@ class Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in COMMANDS:
             return None
-        if cmd_name not in SERVICE_COMMANDS:
-            require_all_services()
+        # This import reads the programme, which may be faulty, and `programme` must work even then.
+        if cmd_name not in (*SERVICE_COMMANDS, "programme"):
+            import_module("samtal.installation.installed_services").require_all_services()
         module = import_module(f"samtal.{MODULES[cmd_name]}")
         command: click.Command = module.command
         return command

@@ -38,6 +38,7 @@ def check(folder: str) -> None:
             f'Warning: Samtal cannot read a date of birth from the personal numbers of "{module}". '
             "Import the dates in their own column, or ages will count as unknown."
         )
+    import_module("samtal.installation.installed_services").require_all_services()
     config = import_module("infra.config")
     migrate = import_module("samtal.installation.migrate")
     home = Path(os.environ.get("SAMTAL_HOME", config.DEFAULT_HOME)).absolute()

@@ -1,7 +1,6 @@
 """Stores the areas of an address list or an election district, all or none, and undoes that."""
 
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Annotated
 from uuid import UUID
@@ -11,7 +10,7 @@ from marshmallow.validate import Length
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
-from infra.core.errors import Problem, invalid
+from infra.core.errors import errors_under, invalid
 from infra.core.ids import new_id
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_all
@@ -208,7 +207,7 @@ def _build_areas(request: AreaImportRequest) -> list[Area]:
             # Simplified outlines overlap a little, and officers draw smaller areas within them.
             exclusive=area.polygon is None,
         )
-        with _errors_under(f"areas.{index}"):
+        with errors_under(f"areas.{index}"):
             areas.append(use_cases.build_area(single))
     return areas
 
@@ -236,17 +235,7 @@ def _change_existing(
 ) -> None:
     if change is None:
         return
-    with _errors_under("existing"):
+    with errors_under("existing"):
         if change.area_id not in locked:
             raise invalid("area_id", use_cases.NO_SUCH_AREA)
         use_cases.change_area(session, tree, locked[change.area_id], change)
-
-
-@contextmanager
-def _errors_under(path: str) -> Iterator[None]:
-    """Name a refused field by its place in the request, such as `areas.2.entrances`."""
-    try:
-        yield
-    except Problem as problem:
-        problem.errors = {f"{path}.{name}": messages for name, messages in problem.errors.items()}
-        raise

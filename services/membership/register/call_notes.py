@@ -14,7 +14,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.core.errors import NotFound, invalid
+from infra.core.errors import NotFound, errors_under, invalid
 from infra.core.ids import new_id
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
@@ -112,14 +112,17 @@ def record_notes(
         if notes.task:
             require_access(notes.task.unit)
             task = RoleRequest(**vars(notes.task), member_id=member.id, role=TASK_ROLE)
-            start_role(session, tree, task)
+            with errors_under("task"):
+                start_role(session, tree, task)
         if notes.mentorship:
             require_access(notes.mentorship.unit)
             mentorship = MentorshipRequest(**vars(notes.mentorship), mentee_id=member.id)
-            start_mentorship(session, tree, mentorship)
+            with errors_under("mentorship"):
+                start_mentorship(session, tree, mentorship)
         _change_interests(session, vault, member, notes)
         if notes.call:
-            record_call(session, member, notes.call)
+            with errors_under("call"):
+                record_call(session, member, notes.call)
 
 
 def void_notes(

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.database import Created
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
@@ -39,6 +40,11 @@ def replace_holder(session: Session, tree: Tree, request: SuccessionRequest) -> 
                 "stale_revision", "The role to replace has already ended. List the holders again."
             )
         return start_role(session, tree, appointment)  # This recognises a repeated request.
+    # `end_role` would refuse these days too, but as `ended_on`, which the request does not have.
+    check_not_future("started_on", request.started_on)
+    check_not_before(
+        "started_on", request.started_on, predecessor.started_on, "the predecessor started"
+    )
     # A position with only one holder must be vacant first. Any other role ends last, because ending
     # the party's last chair is refused.
     has_one_holder = single_role_of(appointment) is not None

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import errors_under
 from infra.validation.schema import from_attributes
 from services.training.completions.batch import lock_course_sessions
 from services.training.completions.schemas import (
@@ -40,7 +41,8 @@ def report_session(
     outcomes = complete_courses(session, can_access, requests)
     recorded = [outcome.value for outcome in outcomes if outcome.value]
     if not recorded:
-        outcomes[0].result()  # Raises the reason for the first refusal.
+        with errors_under("completions.0"):
+            outcomes[0].result()  # Raises the reason for the first refusal.
     new = [outcome.value for outcome in outcomes if outcome.value and outcome.created]
     if new:
         _enrol_own_members(session, can_access, course_session, new)

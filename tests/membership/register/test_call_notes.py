@@ -65,8 +65,10 @@ def call(membership: Client) -> Call:
 def test_refusal_of_the_last_part_saves_nothing(call: Call) -> None:
     too_early = call.notes["call"] | {"called_on": "2020-01-01"}
 
-    assert call.api.post(call.path, call.notes | {"call": too_early})[0] == 422
+    status, problem = call.api.post(call.path, call.notes | {"call": too_early})
 
+    assert status == 422
+    assert list(problem["errors"]) == ["call.called_on"]
     assert call.stored() == NOTHING
 
 

@@ -135,7 +135,7 @@ export function createCallForm(person, callerId) {
     submitLabel: () => t(isJoining(form.values) ? "calls.register" : "action.save"),
     limits: limits.JoinAfterCallRequest,
     fields: (fields) => html`
-      ${fields.choices("answer", t("calls.what_happened"), answers, { isOptional })}
+      ${fields.choices("answer", t("calls.what_happened"), answers, { isOptional, apiNames: ["call.answer"] })}
       ${isJoining(fields.values) ? renderJoinFields(fields, person) : nothing} ${renderWelcomeFields(fields)}`,
     save,
     change: save,

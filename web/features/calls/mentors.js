@@ -52,6 +52,7 @@ export class MentorField {
     const field = fields.declare("mentor_id", t("calls.mentor"), {
       isOptional: true,
       hint,
+      apiNames: ["mentorship.mentor_id"],
       errorMessage: t("calls.mentor_invalid"),
     });
     return html`<fieldset class="choices" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>

@@ -240,7 +240,8 @@ def test_repeating_idempotent_request_changes_nothing(
         if example_of(op).replay == "harmless" and not op.is_batch:
             body = None if op.body is None else seeded.body(op)
             sent_requests.append((op, seeded.path_values(op), body, seeded.query(op)))
-            assert api.send(*sent_requests[-1]).status_code == 200, str(op)
+            first = api.send(*sent_requests[-1])
+            assert first.status_code in {200, 201} & op.answers.keys(), str(op)
     with unchanged():
         for request in sent_requests:
             assert api.send(*request).status_code == 200, str(request[0])

@@ -136,7 +136,8 @@ def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> 
     with unchanged():
         expected = {"results": [], "created": 0, "exists": 0, "rejected": 0}
         answer = batch.post([]).json()
-    # A route's own fields, such as those that tell a phone of voids, are empty lists.
+    # A route's own fields, such as those that tell a phone of voids, have nothing to tell.
+    assert answer.pop("needs_new_token", False) is False
     assert answer == {name: [] for name in answer} | expected
 
 

@@ -62,6 +62,7 @@ FILES = {
     "a/late.js": "export const signal = AbortSignal.timeout(1);\n",
     "a/untidy.js": "export const a =  1\n",
     "screens/volunteer/worker.js": "export const title = document.title;\n",
+    "screens/sign_in/worker.js": "export {};\n",
     "lib/versions.json": '{"a": {"sha256": {"changed.js": "0"}}}',
     "lib/a/changed.js": "",
 }

@@ -9,9 +9,11 @@ A file is *complete* if it is meant to list all of the unit's members.
 """
 
 from collections.abc import Collection
-from typing import Any
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
 
-from sqlalchemy import ColumnElement, select, update
+from sqlalchemy import ColumnElement, select, true, update
 
 from infra.database.changes import UNWATCHED
 from infra.database.queries import subtree_condition
@@ -36,17 +38,25 @@ from services.membership.register.fee_system.changes import UnsentChange
 MARK_BATCH_SIZE = 2000
 
 
+class Mark(NamedTuple):
+    """A condition that selects members, and the values to give them."""
+
+    condition: ColumnElement[bool]
+    values: dict[str, date | None]
+
+
 def compare_next(chunk: Chunk) -> bool:
     """After an import, update the fee system's queue, and flag the members whom the file lacks.
 
     Each call does one batch. Returns False when nothing is left.
     """
     fields = _fields_in_file(chunk)
-    if settle_next_rows(chunk, fields):
-        return True
-    if chunk.upload.is_complete:
-        _assume_departures(chunk)
-    return _mark_members(chunk, fields)
+    if "marked_until" not in chunk.details:
+        if settle_next_rows(chunk, fields):
+            return True
+        if chunk.upload.is_complete:
+            _assume_departures(chunk)
+    return _mark_next_members(chunk, _marks(chunk, fields))
 
 
 def _fields_in_file(chunk: Chunk) -> set[str]:
@@ -62,28 +72,43 @@ def _fields_in_file(chunk: Chunk) -> set[str]:
     }
 
 
-def _mark_members(chunk: Chunk, fields: Collection[str]) -> bool:
-    """Update a batch of members' `filed_on` and `missing_since`. Returns True if more remain."""
+def _marks(chunk: Chunk, fields: Collection[str]) -> list[Mark]:
+    """Return the changes to members' `filed_on` and `missing_since` that the file calls for."""
     upload = chunk.upload
     today = clock.today()
     has_fees = "paid_until" in fields
-    # Each update is a condition that selects members, and the values to give them.
-    updates: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
+    marks = []
     if has_fees:
-        updates.append((_first_filed_condition(upload), {"filed_on": today}))
+        marks.append(Mark(_first_filed_condition(upload), {"filed_on": today}))
     if has_fees or upload.is_complete:
-        updates.append((_found_again_condition(chunk.tree, upload), {"missing_since": None}))
+        marks.append(Mark(_found_again_condition(chunk.tree, upload), {"missing_since": None}))
     # Only a file that is meant to list all of the unit's members shows that somebody is missing.
     if upload.is_complete:
-        updates.append((_newly_missing_condition(chunk.tree, upload), {"missing_since": today}))
-    for condition, values in updates:
-        query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
-        ids = chunk.session.scalars(query.with_for_update()).all()
-        change = update(Member).where(Member.id.in_(ids)).values(values)
-        chunk.session.execute(change, execution_options=UNWATCHED)
-        if len(ids) == MARK_BATCH_SIZE:
-            return True
-    return False
+        marks.append(Mark(_newly_missing_condition(chunk.tree, upload), {"missing_since": today}))
+    return marks
+
+
+def _mark_next_members(chunk: Chunk, marks: list[Mark]) -> bool:
+    """Apply the marks to the next members in order of id. Returns True if more may remain.
+
+    The batch limits the members who are examined, and not only those who are changed, because
+    registrations wait while we look. To find that nobody is missing means to look at everybody.
+    """
+    if not marks:
+        return False
+    session = chunk.session
+    marked_until = chunk.details.get("marked_until")
+    batch_condition = Member.id > UUID(marked_until) if marked_until else true()
+    following = select(Member.id).where(batch_condition).order_by(Member.id)
+    if last_id := session.scalar(following.offset(MARK_BATCH_SIZE - 1).limit(1)):
+        batch_condition &= Member.id <= last_id
+        chunk.upload.update_details(chunk.vault, marked_until=str(last_id))
+    for condition, values in marks:
+        query = select(Member.id).where(batch_condition, condition).order_by(Member.id)
+        if ids := session.scalars(query.with_for_update()).all():
+            change = update(Member).where(Member.id.in_(ids)).values(values)
+            session.execute(change, execution_options=UNWATCHED)
+    return last_id is not None
 
 
 def _first_filed_condition(upload: Import) -> ColumnElement[bool]:

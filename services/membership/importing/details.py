@@ -28,6 +28,7 @@ class Details(TypedDict, total=False):
     problem: dict[str, Any] | None  # Why the import failed.
     findings: Totals
     new_units: dict[str, dict[str, str]]  # The associations to create, by code.
+    marked_until: str  # The id of the last member whom `comparison.py` has examined.
 
 
 def chosen_columns(details: Details) -> Columns:

@@ -100,10 +100,14 @@ def doors_left_in_round() -> ColumnElement[int]:
     Outer join `AreaRound` on CURRENT_ROUND_CONDITION. A round has no `AreaRound` row until its
     first report, and all the area's doors are then left.
     """
-    knocked = func.coalesce(AreaRound.doors, 0)
-    left = round_size() - knocked + _doors_to_return_to()
-    # Tallies can count a door twice, so more doors can be knocked on than the round has.
+    left = door_balance()
     return case((left < 0, 0), else_=left)
+
+
+def door_balance() -> ColumnElement[int | None]:
+    """SQL for `doors_left_in_round`, but negative if tallies have counted too many doors twice."""
+    knocked = func.coalesce(AreaRound.doors, 0)
+    return round_size() - knocked + _doors_to_return_to()
 
 
 def _doors_to_return_to() -> ColumnElement[int]:

@@ -21,7 +21,7 @@ from services.campaign.areas.progress import (
     CURRENT_ROUND_CONDITION,
     AreaRound,
     area_status,
-    doors_left_in_round,
+    door_balance,
     round_size,
 )
 
@@ -58,14 +58,17 @@ def _sum_areas(session: Session, unit_condition: ColumnElement[bool]) -> Row[*tu
     """Sum the areas' doors, and count the areas by status. Each status names a column."""
     status = area_status(clock.now()).label("status")
     areas = (
-        select(status, Area.door_count, doors_left_in_round().label("doors_left"))
+        select(status, Area.door_count, door_balance().label("balance"))
         .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
         .where(unit_condition)
-        .subquery()
+        .cte()
+        # Otherwise the database computes an area's status and balance again for each use below.
+        .prefix_with("MATERIALIZED")
     )
+    doors_left = func.sum(areas.c.balance).filter(areas.c.balance > 0)
     query = select(
         func.coalesce(func.sum(areas.c.door_count), 0).label("door_count"),
-        func.coalesce(func.sum(areas.c.doors_left), 0).label("doors_left"),
+        func.coalesce(doors_left, 0).label("doors_left"),
         func.count().filter(areas.c.door_count.is_(None)).label("uncounted"),
         *(func.count().filter(areas.c.status == name).label(name) for name in STATUSES),
     )

@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Collection
+from itertools import filterfalse
 
 from infra.localisation.texts.sorting import PLAIN_LETTERS
 
@@ -34,7 +35,7 @@ This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
 def typed_words(text: str) -> set[str]:
     """Split text into words for searching, ignoring case, accents and punctuation."""
     decomposed = unicodedata.normalize("NFKD", fold_name(text))
-    letters = "".join(character for character in decomposed if not unicodedata.combining(character))
+    letters = "".join(filterfalse(unicodedata.combining, decomposed))
     return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
 
 

@@ -92,9 +92,9 @@ def erase_files(session: Session, member: Member) -> None:
         upload.mark_file_for_erasure(may_stop=is_callers_import)
 
 
-def erase_import_rows(session: Session, member: Member) -> None:
+def erase_import_rows(session: Session, tree: Tree, member: Member) -> None:
     """Blank an erased member's rows in all imports. The caller must hold `lock_identities`."""
-    units = _units_to_search(load_tree(session), member)
+    units = _units_to_search(tree, member)
     linked_condition = ImportRow.member_id == member.id
     searched_condition = ImportRow.import_id.in_(
         select(Import.id).where(Import.who_unit.in_(units))

@@ -221,8 +221,8 @@ def delete_flags(session: Session, person_ids: Collection[UUID]) -> None:
     session.execute(delete(OptOut).where(OptOut.member_id.in_(person_ids)))
 
 
-def erase_flags(session: Session, member_id: UUID) -> None:
-    delete_flags(session, [member_id])
+def erase_flags(session: Session, *member_ids: UUID) -> None:
+    delete_flags(session, member_ids)
 
 
 def export_flags(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:

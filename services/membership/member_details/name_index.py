@@ -72,8 +72,8 @@ def reindex_name(session: Session, vault: Vault, member_id: UUID, name: str) -> 
     index_names(session, vault, {member_id: name})
 
 
-def unindex_name(session: Session, member_id: UUID) -> None:
-    session.execute(delete(NameWord).where(NameWord.member_id == member_id))
+def unindex_name(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(NameWord).where(NameWord.member_id.in_(member_ids)))
 
 
 def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, name: str) -> None:

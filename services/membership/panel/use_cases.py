@@ -85,8 +85,8 @@ def export_panel(session: Session, _vault: object, member_id: UUID) -> list[Mapp
     ]
 
 
-def erase_panel(session: Session, member_id: UUID) -> None:
-    session.execute(delete(SampledMember).where(SampledMember.member_id == member_id))
+def erase_panel(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(SampledMember).where(SampledMember.member_id.in_(member_ids)))
 
 
 def _close(session: Session, wave: Wave) -> None:

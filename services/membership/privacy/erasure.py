@@ -3,13 +3,17 @@
 `erase_member` decides whether the member is erased now, or by a job after a wait. `erase_records`
 does the work, for the member and each merged duplicate, and publishes `member_erased`, on which the
 other services erase their own data. The member's row stays, without anything personal.
+`erase_automatically` does the same for a batch of members whose retention period has passed.
 """
 
-from collections.abc import Callable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
+from typing import Protocol
 from uuid import UUID
 
+from sqlalchemy import case, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
@@ -17,8 +21,10 @@ from infra.database import Updated
 from infra.database.changes import note_changed
 from infra.database.clock_leaps import trusted_now
 from infra.database.queries import get_row
+from infra.domain.organisation.units import load_tree
 from infra.events import outbox
 from infra.localisation import clock
+from infra.programme.tree import Tree
 from infra.security import context
 from services.membership.importing.erasure import erase_files, erase_import_rows
 from services.membership.joining.applications.erasure import erase_applications
@@ -37,8 +43,8 @@ from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
-    erase_identity_indexes,
 )
+from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_fields import erase_columns
 from services.membership.member_details.merged_records import merged_ids_of
@@ -67,18 +73,24 @@ from services.membership.welcome.onboarding import erase_journey
 from services.membership.welcome.prospect_to_active import keep_step_counts
 
 
-def _erase_indexes(session: Session, member_id: UUID) -> None:
-    """Erase a member's blind indexes, except an expelled member's index of name and date of birth.
+def _erase_indexes(session: Session, *member_ids: UUID) -> None:
+    """Erase members' blind indexes, except an expelled member's index of name and date of birth.
 
     That index puts the erased record on the list of possible duplicates if the person joins again.
     """
-    names = {*IDENTIFYING_INDEXES, *LIKELY_INDEXES}
-    if session.get_one(Member, member_id).departure_reason == EXPELLED:
-        names.remove("name_birth_index")
-    erase_identity_indexes(session, member_id, names)
+    members = update(Member).where(Member.id.in_(member_ids))
+    values: dict[str, object] = dict.fromkeys((*IDENTIFYING_INDEXES, *LIKELY_INDEXES))
+    values["name_birth_index"] = case(
+        (Member.departure_reason == EXPELLED, Member.name_birth_index)
+    )
+    session.execute(members.values(values))
 
 
-ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
+class EraseFunction(Protocol):
+    def __call__(self, session: Session, *member_ids: UUID) -> None: ...
+
+
+ERASE_FUNCTIONS: tuple[EraseFunction, ...] = (
     keep_step_counts,  # Saves anonymous totals, from data that the functions below erase.
     erase_prospects,  # The member's records from before joining.
     _erase_indexes,
@@ -100,7 +112,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_ended_lapse,
     erase_references,  # Their id in other people's records, such as a recruit's.
 )
-"""The functions that erase a member's data, one per feature. The access and audit logs are kept."""
+"""The functions that erase members' data, one per feature. The access and audit logs are kept."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -170,20 +182,43 @@ def _store_request(session: Session, member: Member, can_access: UnitAccessCheck
 
 
 def erase_records(
-    session: Session,
-    vault: Vault,
-    member: Member,
-    can_access: UnitAccessCheck,
-    *,
-    is_automatic: bool = False,
+    session: Session, vault: Vault, member: Member, can_access: UnitAccessCheck
 ) -> bool:
     """Erase a locked member and their merged duplicates. Returns False if already erased.
 
     Prospects and units' contact addresses that have the member's details are erased only in the
     units that `can_access` allows.
+    """
+    records = _begin_erasure(session, member, can_access)
+    for member_record in records:
+        delete_same_person(session, member_record.id, can_access)
+        erase_applications(session, vault, member_record)
+        erase_signatures(session, vault, member_record)
+        erase_unmatched_nominations(session, vault, member_record)
+        erase_files(session, member_record)
+    _finish_erasure(session, load_tree(session), records)
+    return bool(records)
 
-    An automatic erasure leaves the prospects, forms, unmatched nominations and uploaded files that
-    have the member's details. They may be recent or somebody else's, and expire by themselves.
+
+def erase_automatically(session: Session, tree: Tree, members: Iterable[Member]) -> None:
+    """Erase locked members whose retention period has passed, and their merged duplicates.
+
+    This leaves the prospects, forms, unmatched nominations and uploaded files that have a member's
+    details. They may be recent or somebody else's, and expire by themselves.
+    """
+    records = []
+    for member in members:
+        # A unit may use the member's e-mail address as its contact address. It keeps the address
+        # if another unit's officer entered it in the member's record, which may be fake.
+        loses_address = partial(is_trusted_in, tree, member.identified_by)
+        records += _begin_erasure(session, member, loses_address)
+    _finish_erasure(session, tree, records)
+
+
+def _begin_erasure(session: Session, member: Member, can_access: UnitAccessCheck) -> list[Member]:
+    """Lock and return those of the member and their merged duplicates that have data to erase.
+
+    Their e-mail addresses stop being the contact addresses of the units that `can_access` allows.
     """
     members = [
         get_row(session, Member, member_id, lock=True)
@@ -192,25 +227,30 @@ def erase_records(
     not_erased = [member_record for member_record in members if member_record.has_data_to_erase]
     keep_erased_indexes(session, member, not_erased)
     for member_record in not_erased:
-        # These come first, because they search by blind indexes that `_erase_own_data` removes.
-        if not is_automatic:
-            delete_same_person(session, member_record.id, can_access)
-            erase_applications(session, vault, member_record)
-            erase_signatures(session, vault, member_record)
-            erase_unmatched_nominations(session, vault, member_record)
-            erase_files(session, member_record)
         erase_contact_addresses(session, member_record, can_access)
-        erase_import_rows(session, member_record)
-        _erase_own_data(session, member_record)
-    outbox.append(
-        session, *(MemberErased(member_id=member_record.id) for member_record in not_erased)
-    )
     if not_erased:
-        # `pseudonymise` calls this function and then changes all the records, which publishes
+        # `pseudonymise` erases the records and then changes them all, which publishes
         # `member_changed` for each. Other systems must not be able to tell that from an ordinary
         # erasure, so we publish the event for every record, even for one that did not change.
         note_changed(session, Member, (member_record.id for member_record in members))
-    return bool(not_erased)
+    return not_erased
+
+
+def _finish_erasure(session: Session, tree: Tree, records: Sequence[Member]) -> None:
+    """Erase the records' own data together. After this, their blind indexes find nothing."""
+    if not records:
+        return
+    for member_record in records:
+        erase_import_rows(session, tree, member_record)
+    ids = [member_record.id for member_record in records]
+    erase_from_changes(session, [*ids, *prospect_ids_of(session, ids)])
+    for erase in ERASE_FUNCTIONS:
+        erase(session, *ids)
+    for member_record in records:
+        if member_record.status != "merged":
+            member_record.status = "erased"
+        erase_columns(member_record)
+    outbox.append(session, *(MemberErased(member_id=member_id) for member_id in ids))
 
 
 def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
@@ -223,12 +263,3 @@ def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
         erase_from_changes(session, without_members(session, [prospect.id]))
         # The audit entry names no person, so it has None in place of an id.
         record(session, "prospect_erased", prospect.unit, [None])
-
-
-def _erase_own_data(session: Session, member: Member) -> None:
-    erase_from_changes(session, [member.id, *prospect_ids_of(session, [member.id])])
-    for erase in ERASE_FUNCTIONS:
-        erase(session, member.id)
-    if member.status != "merged":
-        member.status = "erased"
-    erase_columns(member)

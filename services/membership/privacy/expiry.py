@@ -6,7 +6,6 @@ and a short wait is over. `Member.erasure_unit` is then the officer's unit.
 
 from dataclasses import replace
 from datetime import date, timedelta
-from functools import partial
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, exists, select
@@ -23,15 +22,14 @@ from services.membership.joining.applications.erasure import same_sender_conditi
 from services.membership.joining.applications.models import Application
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.identities import lock_identities
-from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.erasure import erase_records
+from services.membership.privacy.erasure import erase_automatically, erase_records
 from services.membership.register.erasure_wait import ERASURE_WAIT_START
 from services.membership.register.merging.snapshots import MergeDetails
 
-MEMBERS_PER_BATCH = 5
+MEMBERS_PER_BATCH = 10
 """Batches are small, because every registration waits for the lock that an erasure holds."""
 
 MAX_WAIT_FOR_IMPORTS = timedelta(days=30)
@@ -52,12 +50,15 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     due = _expired_members(session, tree)
     batch = due.where(Member.id.not_in(_applicants(session, vault, due))).limit(MEMBERS_PER_BATCH)
     members = take_batch(session, batch.with_for_update(skip_locked=True), id_column=Member.id)
+    unrequested = []
     for member in members:
         keep_officer_name(session, vault, member)
         if member.erasure_unit:
             _erase_as_officer(session, tree, vault, member, member.erasure_unit)
         else:
-            _erase_automatically(session, tree, vault, member)
+            unrequested.append(member)
+    erase_automatically(session, tree, unrequested)
+    for member in members:
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
 
@@ -84,17 +85,6 @@ def _erase_as_officer(
     # The functions that erase forms, signatures and files read the caller's unit from the context.
     with context.use_context(replace(context.current(), unit=reach)):
         erase_records(session, vault, member, can_access=lambda other: tree.within(other, reach))
-
-
-def _erase_automatically(session: Session, tree: Tree, vault: Vault, member: Member) -> None:
-    """Erase a member whose retention period has passed.
-
-    A unit may use the member's e-mail address as its contact address. `erase_records` deletes that
-    in each unit for which `can_access` is true, and uses the argument for nothing else here. It is
-    kept if another unit's officer entered it in the member's record, which may be fake.
-    """
-    loses_address = partial(is_trusted_in, tree, member.identified_by)
-    erase_records(session, vault, member, can_access=loses_address, is_automatic=True)
 
 
 def _expired_members(session: Session, tree: Tree) -> Select[Member]:

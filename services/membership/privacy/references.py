@@ -70,18 +70,20 @@ SECTIONS = {
 }
 
 
-def erase_references(session: Session, member_id: UUID) -> None:
-    """Remove an erased member's id from other people's records.
+def erase_references(session: Session, *member_ids: UUID) -> None:
+    """Remove erased members' ids from other people's records.
 
     The id is kept where it records who registered a member or changed an e-mail address.
     """
-    reference = str(member_id)
-    session.execute(update(Member).filter_by(recruited_by=member_id).values(recruited_by=None))
+    references = [str(member_id) for member_id in member_ids]
+    recruits = update(Member).where(Member.recruited_by.in_(member_ids))
+    session.execute(recruits.values(recruited_by=None))
     for column in (Member.invited_by, Prospect.invited_by):
-        session.execute(update(column.class_).where(column == reference).values({column: None}))
-    session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
+        session.execute(update(column.class_).where(column.in_(references)).values({column: None}))
+    asks = update(RecruitmentContact).where(RecruitmentContact.by.in_(references))
+    session.execute(asks.values(by=ERASED_CALLER))
     for model in (MemberCall, RecruitmentContact):
-        theirs = update(model).filter_by(who=reference)
+        theirs = update(model).where(model.who.in_(references))
         session.execute(theirs.values(who=ERASED_CALLER, who_roles=None, who_unit=None))
 
 

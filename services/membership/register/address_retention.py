@@ -60,16 +60,17 @@ def _email_in(vault: Vault, encrypted: bytes | None) -> str | None:
     return vault.decrypt_as(EmailData, encrypted)["email"] if encrypted else None
 
 
-def erase_sign_in_changes(session: Session, member_id: UUID) -> None:
-    """Erase the member's history of e-mail addresses, and the notices about their membership.
+def erase_sign_in_changes(session: Session, *member_ids: UUID) -> None:
+    """Erase the members' history of e-mail addresses, and the notices about their membership.
 
     If somebody else changed the address, the pending notice to the old address is kept, so that
     pseudonymising a member cannot hide that their account was hijacked.
     """
-    notice_condition = SignInChange.former.is_not(None) & (SignInChange.who != str(member_id))
-    notices = update(SignInChange).where(notice_condition).filter_by(member_id=member_id)
-    # Detach these rows from the member, so that the last statement below does not delete them.
-    session.execute(notices.values(member_id=None))
-    session.execute(delete(MembershipNotice).filter_by(member_id=member_id))
-    session.execute(delete(AddressRequest).where(AddressRequest.member_id == member_id))
-    session.execute(delete(SignInChange).where(SignInChange.member_id == member_id))
+    notices = select(SignInChange).where(
+        SignInChange.member_id.in_(member_ids), SignInChange.former.is_not(None)
+    )
+    for notice in session.scalars(notices.with_for_update()).all():
+        if notice.who and notice.who != str(notice.member_id):
+            notice.member_id = None  # Detach the row, so that it is not deleted below.
+    for model in (MembershipNotice, AddressRequest, SignInChange):
+        session.execute(delete(model).where(model.member_id.in_(member_ids)))

@@ -126,5 +126,5 @@ def export_roles(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
     return rows
 
 
-def erase_roles(session: Session, member_id: UUID) -> None:
-    session.execute(delete(HeldRole).where(HeldRole.member_id == member_id))
+def erase_roles(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(HeldRole).where(HeldRole.member_id.in_(member_ids)))

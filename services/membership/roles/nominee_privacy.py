@@ -54,9 +54,9 @@ def export_nominations(
     return rows
 
 
-def erase_nominations(session: Session, member_id: UUID) -> None:
-    """Delete the nominations that the member made, or is matched to."""
-    session.execute(delete(Nomination).where(_made_by_or_matched_to_condition(member_id)))
+def erase_nominations(session: Session, *member_ids: UUID) -> None:
+    """Delete the nominations that the members made, or are matched to."""
+    session.execute(delete(Nomination).where(_made_by_or_matched_to_condition(*member_ids)))
 
 
 def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) -> None:
@@ -76,8 +76,8 @@ def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) 
             session.execute(delete(Nomination).filter_by(id=nomination.id))
 
 
-def _made_by_or_matched_to_condition(member_id: UUID) -> ColumnElement[bool]:
-    return (Nomination.nominator_id == member_id) | (Nomination.nominee_id == member_id)
+def _made_by_or_matched_to_condition(*member_ids: UUID) -> ColumnElement[bool]:
+    return Nomination.nominator_id.in_(member_ids) | Nomination.nominee_id.in_(member_ids)
 
 
 def _similar_name_condition(session: Session, member_id: UUID) -> ColumnElement[bool]:

@@ -179,8 +179,8 @@ def export_consents(session: Session, _: Vault, member_id: UUID) -> list[Mapping
     return [{**vars(request), "notice_version": consent.notice_version}]
 
 
-def erase_consents(session: Session, member_id: UUID) -> None:
-    session.execute(delete(TaskConsent).where(TaskConsent.member_id == member_id))
+def erase_consents(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(TaskConsent).where(TaskConsent.member_id.in_(member_ids)))
 
 
 def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:

@@ -204,8 +204,8 @@ def export_calls(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
     return [vars(from_attributes(MemberCallResponse, call)) for call in calls]
 
 
-def erase_calls(session: Session, member_id: UUID) -> None:
-    session.execute(delete(MemberCall).where(MemberCall.member_id == member_id))
+def erase_calls(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(MemberCall).where(MemberCall.member_id.in_(member_ids)))
 
 
 def reassign_calls(session: Session, from_id: UUID, into_id: UUID) -> None:

@@ -167,5 +167,5 @@ def export_visibility(session: Session, _: Vault, member_id: UUID) -> list[Mappi
     return [{**vars(from_attributes(Visibility, choice)), "notice_version": choice.notice_version}]
 
 
-def erase_visibility(session: Session, member_id: UUID) -> None:
-    session.execute(delete(ContactChoice).filter_by(member_id=member_id))
+def erase_visibility(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(ContactChoice).where(ContactChoice.member_id.in_(member_ids)))

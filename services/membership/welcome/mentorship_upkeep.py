@@ -112,5 +112,5 @@ def export_mentorships(session: Session, _: Vault, member_id: UUID) -> list[Mapp
     ]
 
 
-def erase_mentorships(session: Session, member_id: UUID) -> None:
-    session.execute(delete(Mentorship).where(involved_condition(member_id)))
+def erase_mentorships(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(Mentorship).where(involved_condition(*member_ids)))

@@ -146,9 +146,9 @@ def owed_training(
     return {(row.member_id, row.kind): Obligation(*row) for row in rows}
 
 
-def erase_journey(session: Session, member_id: UUID) -> None:
+def erase_journey(session: Session, *member_ids: UUID) -> None:
     for model in (Journey, OwedTraining, CompletedTraining):
-        session.execute(delete(model).where(model.member_id == member_id))
+        session.execute(delete(model).where(model.member_id.in_(member_ids)))
 
 
 def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:

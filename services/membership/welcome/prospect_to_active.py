@@ -89,17 +89,17 @@ class ErasedStep(Base):
     count: Mapped[int]
 
 
-def keep_step_counts(session: Session, member_id: UUID) -> None:
-    """Count the steps of a member who is about to be erased, so that the totals stay the same.
+def keep_step_counts(session: Session, *member_ids: UUID) -> None:
+    """Count the steps of members who are about to be erased, so that the totals stay the same.
 
     Joining needs no such count, because an erased member's row keeps its unit and join date.
     """
     days = union_all(
-        select(Member.joined_on).filter_by(id=member_id),
-        select(PastMembership.joined_on).filter_by(member_id=member_id),
+        select(Member.joined_on).where(Member.id.in_(member_ids)),
+        select(PastMembership.joined_on).where(PastMembership.member_id.in_(member_ids)),
     )
     for year in {day.year for day in session.scalars(days)}:
-        memberships = session.execute(_select_steps(year), {"member_id": member_id})
+        memberships = session.execute(_select_steps(year), {"member_ids": member_ids})
         for membership in memberships.all():
             steps = membership._asdict()
             unit = steps.pop("unit")
@@ -114,11 +114,11 @@ def keep_step_counts(session: Session, member_id: UUID) -> None:
 # Cached, because building the statement takes longer than running it.
 @cache
 def _select_steps(year: int) -> Select[*tuple[Any, ...]]:
-    """Select the `unit` that `member_id` joined that year, and whether they took each step."""
+    """Select the `unit` that each of `member_ids` joined that year, and the steps they took."""
     memberships = _new_memberships(year)
     steps = [condition.label(step) for step, condition in _step_conditions(memberships).items()]
     return select(memberships.c.unit, *steps).where(
-        memberships.c.id == bindparam("member_id"), ~memberships.c.imported
+        memberships.c.id.in_(bindparam("member_ids", expanding=True)), ~memberships.c.imported
     )
 
 

@@ -16,10 +16,12 @@ from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.member_details.access_log import Access, log_access
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_index import NameWord
 from services.membership.member_details.vault import Vault, WrongDataKey
 from services.membership.privacy import expiry, log_expiry
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
 from services.membership.register.lapses import ending_job, endings
+from services.membership.register.merging.stored_pairs import EXPELLED
 from services.membership.welcome.calls import MemberCall
 from tests.membership.factories import contact_addresses as contacts
 from tests.membership.factories.calls import call_member, lists
@@ -205,6 +207,27 @@ def test_members_are_erased_in_batches(
         assert [stored_member(do.database, member_id).status for member_id in ids].count(
             "erased"
         ) == erased
+
+
+def test_batch_keeps_only_the_expelled_members_index(
+    any_database: Database, vault: Vault, set_day: SetDay
+) -> None:
+    do = Changes(any_database, vault)
+    ids = [
+        former_member(do, set_day, name=name, birth_date=date(1980, 1, 2))
+        for name in ("Ada Ek", "Bo Ek", "Cilla Ek")
+    ]
+    with any_database.transaction() as session:
+        session.get_one(Member, ids[1]).departure_reason = EXPELLED
+
+    assert is_erased_by_job(do, ids[0])
+
+    with any_database.read_only() as session:
+        members = [session.get_one(Member, member_id) for member_id in ids]
+        assert [member.status for member in members] == ["erased"] * 3
+        assert [member.first_name_index for member in members] == [None] * 3
+        assert [member.name_birth_index is not None for member in members] == [False, True, False]
+        assert session.scalars(select(NameWord).where(NameWord.member_id.in_(ids))).all() == []
 
 
 def test_former_member_who_got_in_touch_again_stays_a_prospect(

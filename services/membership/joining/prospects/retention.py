@@ -74,9 +74,9 @@ def delete_prospect(session: Session, prospect_id: UUID) -> None:
     _erase(session, [prospect_id], status=DELETED)
 
 
-def erase_prospects(session: Session, member_id: UUID) -> None:
-    """Erase the member's earlier prospect records."""
-    became_member = select(Prospect.id).where(Prospect.member_id == member_id)
+def erase_prospects(session: Session, *member_ids: UUID) -> None:
+    """Erase the members' earlier prospect records."""
+    became_member = select(Prospect.id).where(Prospect.member_id.in_(member_ids))
     if prospect_ids := session.scalars(became_member).all():
         _erase(session, prospect_ids)
 

@@ -14,9 +14,9 @@ from services.membership.register.fee_system.retired_numbers import (
 )
 
 
-def erase_changes(session: Session, member_id: UUID) -> None:
-    session.execute(delete(UnsentChange).filter_by(member_id=member_id))
-    session.execute(delete(RetiredNumber).filter_by(id=member_id))
+def erase_changes(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(UnsentChange).where(UnsentChange.member_id.in_(member_ids)))
+    session.execute(delete(RetiredNumber).where(RetiredNumber.id.in_(member_ids)))
 
 
 def export_changes(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:

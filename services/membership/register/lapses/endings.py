@@ -180,5 +180,5 @@ def export_ended_lapse(session: Session, _: Vault, member_id: UUID) -> list[Mapp
     return [row._asdict() for row in session.execute(query.filter_by(member_id=member_id))]
 
 
-def erase_ended_lapse(session: Session, member_id: UUID) -> None:
-    session.execute(delete(EndedLapse).filter_by(member_id=member_id))
+def erase_ended_lapse(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(member_ids)))

@@ -82,20 +82,20 @@ def delete_copied_matches(
         session.execute(delete(LikelyMatch).filter_by(first=first, second=second))
 
 
-def erase_pairs(session: Session, member_id: UUID) -> None:
-    session.execute(delete(LikelyMatch).where(_in_pair_condition(LikelyMatch, member_id)))
+def erase_pairs(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(LikelyMatch).where(_in_pair_condition(LikelyMatch, *member_ids)))
     # Erasure keeps an expelled member's blind index of name and date of birth, so that a return is
     # noticed. Their pairs are therefore still found, and the dismissed ones must stay dismissed.
-    if session.get_one(Member, member_id).departure_reason != EXPELLED:
-        session.execute(
-            delete(DifferentMembers).where(_in_pair_condition(DifferentMembers, member_id))
-        )
+    members = (session.get_one(Member, member_id) for member_id in member_ids)
+    not_expelled = [member.id for member in members if member.departure_reason != EXPELLED]
+    dismissed_condition = _in_pair_condition(DifferentMembers, *not_expelled)
+    session.execute(delete(DifferentMembers).where(dismissed_condition))
 
 
 def _in_pair_condition(
-    model: type[LikelyMatch | DifferentMembers], member_id: UUID
+    model: type[LikelyMatch | DifferentMembers], *member_ids: UUID
 ) -> ColumnElement[bool]:
-    return or_(model.first == member_id, model.second == member_id)
+    return or_(model.first.in_(member_ids), model.second.in_(member_ids))
 
 
 def dismiss_duplicate(

@@ -118,5 +118,5 @@ def export_union_consent(session: Session, _: Vault, member_id: UUID) -> list[Ma
     return [{"consent_at": consent.consent_at, "notice_version": consent.notice_version}]
 
 
-def erase_union_consent(session: Session, member_id: UUID) -> None:
-    session.execute(delete(UnionConsent).filter_by(member_id=member_id))
+def erase_union_consent(session: Session, *member_ids: UUID) -> None:
+    session.execute(delete(UnionConsent).where(UnionConsent.member_id.in_(member_ids)))

@@ -14,6 +14,11 @@ from infra.localisation import clock
 from tests.support.process import answer_token
 
 SUBJECT = "Till alla medlemmar"
+MAILING = {
+    "unit": "SE",
+    "subject": SUBJECT,
+    "text": "## Hej\n\n" + "Välkommen till **årsmötet** i föreningen. " * 60,
+}
 RECEIVING_BRANCH = "1480"
 ANSWERING_CLIENTS = 8
 LONG_AGO_DAYS = 1500
@@ -28,13 +33,10 @@ STATEMENTS = [
 
 def measure_mailing(installation: Installation) -> None:
     call = installation.call
-    text = "## Hej\n\n" + "Välkommen till **årsmötet** i föreningen. " * 60
     with measure_job(installation, "a mailing to everybody", "mail") as meter:
         with meter.step("audience"):
             meter.items = call("POST", "mail", "/audience", {"unit": "SE"})["recipients"]
-        mailing = call(
-            "POST", "mail", "/mailings", {"unit": "SE", "subject": SUBJECT, "text": text}
-        )
+        mailing = call("POST", "mail", "/mailings", MAILING)
         poll(lambda: call("GET", "mail", f"/messages/{mailing['id']}")["is_finished"])
     # The relay's own list would hold every mail in memory.
     with (installation.relay.folder / "received").open(encoding="utf-8") as mails:

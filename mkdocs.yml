@@ -134,7 +134,6 @@ nav:
           - contributing/write-a-migration.md
           - contributing/record-a-format.md
           - contributing/make-a-release.md
-          - before-a-pilot.md
       - Reference:
           - style.md
       - Explanation:

@@ -31,10 +31,12 @@ services:
 
 
 def run(clone: Path, command: str, **variables: str) -> subprocess.CompletedProcess[str]:
+    # With the shell's own project name, `down --volumes` would reach that project's containers.
+    own = {"COMPOSE_PROJECT_NAME": clone.name, "WORD": "", "BACKUP_OPTIONS": ""}
     return subprocess.run(
         command.split(),
         cwd=clone,
-        env=os.environ | {"WORD": "", "BACKUP_OPTIONS": ""} | variables,
+        env=os.environ | own | variables,
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,

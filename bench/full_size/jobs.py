@@ -19,6 +19,10 @@ MAILING = {
     "subject": SUBJECT,
     "text": "## Hej\n\n" + "Välkommen till **årsmötet** i föreningen. " * 60,
 }
+HOUSEHOLDS = """(SELECT DISTINCT email_index, unit FROM member
+    WHERE status = 'member' AND email_index IS NOT NULL) household"""
+"""A unit's members who share an e-mail address get one mail together."""
+
 RECEIVING_BRANCH = "1480"
 ANSWERING_CLIENTS = 8
 LONG_AGO_DAYS = 1500
@@ -41,8 +45,9 @@ def measure_mailing(installation: Installation) -> None:
     # The relay's own list would hold every mail in memory.
     with (installation.relay.folder / "received").open(encoding="utf-8") as mails:
         received = sum(SUBJECT in mail for mail in mails)
-    if received != meter.items:
-        raise AssertionError(f"The relay got {received} of {meter.items} mails.")
+    expected = installation.count("membership", HOUSEHOLDS)
+    if received != expected:
+        raise AssertionError(f"The relay got {received} of {expected} mails.")
 
 
 def measure_consultation(installation: Installation) -> None:

@@ -17,6 +17,7 @@ from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from infra.transport.rpc.client import RpcClient
+from infra.transport.workers import container_config
 from services.campaign.service import CampaignService
 from services.membership.register import entrypoints
 from services.membership.service import MembershipService
@@ -62,9 +63,7 @@ def hosted(container_factory, caplog):
     client = container_factory(Client, {})
     for cls in (MembershipService, CampaignService):
         traced = type("Traced", (cls,), {"tracer": PrivateTracer(), "recorder": Recorder()})
-        # Without `container_config`, the settings come from the environment.
-        address = settings.listen_address(cls.name)
-        container_factory(traced, {"WEB_SERVER_ADDRESS": address}).start()
+        container_factory(traced, container_config(settings, cls.name)).start()
     client.start()
     token = Tokens(settings.secrets).sign("registrar", " ".join(SCOPES), "SE", 3600)
 

@@ -89,7 +89,7 @@ bench: setup ## run the benchmarks and update the documented figures; 7 to 17 mi
 	@scripts/servers-install
 	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
 
-bench-full-size: setup ## time every read and long job with 100,000 members; takes hours
+bench-full-size: setup ## time every read and long job with 100,000 members; over an hour
 	@scripts/servers-install
 	@.venv/bin/python -m bench.full_size
 

@@ -12,8 +12,6 @@ from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, invalid
 from infra.database import Database, insert_all
 from infra.database.change_log import recording
-from infra.database.changes import UNWATCHED, note_changed
-from infra.database.queries import among_condition
 from infra.domain.organisation.units import Unit, load_tree
 from infra.events import outbox
 from infra.events.versions import may_be_outdated
@@ -231,10 +229,7 @@ def _move_records(
     """Move locked records without loading them, since every registration waits for the merge."""
     transfer = {"from_unit": code, "to_unit": into, "on": on}
     insert_all(session, Transfer, [{"member_id": key, **transfer} for key in member_ids])
-    moved = update(Member).where(among_condition(session, Member.id, member_ids))
-    # Every record changes, so there is no need to read each before and after.
-    session.execute(moved.values(unit=into), execution_options=UNWATCHED)
-    note_changed(session, Member, member_ids)
+    session.execute(update(Member).where(Member.id.in_(member_ids)).values(unit=into))
 
 
 def _move_prospects(session: Session, code: str, into: str) -> None:

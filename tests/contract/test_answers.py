@@ -49,6 +49,9 @@ NOT_THERE = {
 }
 """Routes that return 404 in these tests, because the resource or feature is absent."""
 
+CREATES_AT_FIRST = {"campaign POST /templates/{template_id}/versions"}
+"""Routes whose repetition is harmless, but whose first request creates something."""
+
 IF_ASKED = {"personal", "contact", "mail_opted_out"}
 """Response fields that are returned only if the request has an X-Purpose header."""
 
@@ -240,8 +243,8 @@ def test_repeating_idempotent_request_changes_nothing(
         if example_of(op).replay == "harmless" and not op.is_batch:
             body = None if op.body is None else seeded.body(op)
             sent_requests.append((op, seeded.path_values(op), body, seeded.query(op)))
-            first = api.send(*sent_requests[-1])
-            assert first.status_code in {200, 201} & op.answers.keys(), str(op)
+            first_status = 201 if str(op) in CREATES_AT_FIRST else 200
+            assert api.send(*sent_requests[-1]).status_code == first_status, str(op)
     with unchanged():
         for request in sent_requests:
             assert api.send(*request).status_code == 200, str(request[0])

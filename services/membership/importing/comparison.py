@@ -51,7 +51,8 @@ def compare_next(chunk: Chunk) -> bool:
     Each call does one batch. Returns False when nothing is left.
     """
     fields = _fields_in_file(chunk)
-    if "marked_until" not in chunk.details:
+    has_begun_marking = "marked_until" in chunk.details
+    if not has_begun_marking:
         if settle_next_rows(chunk, fields):
             return True
         if chunk.upload.is_complete:

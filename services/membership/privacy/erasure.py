@@ -78,15 +78,15 @@ def _erase_indexes(session: Session, *member_ids: UUID) -> None:
 
     That index puts the erased record on the list of possible duplicates if the person joins again.
     """
-    members = update(Member).where(Member.id.in_(member_ids))
     values: dict[str, object] = dict.fromkeys((*IDENTIFYING_INDEXES, *LIKELY_INDEXES))
-    values["name_birth_index"] = case(
-        (Member.departure_reason == EXPELLED, Member.name_birth_index)
-    )
-    session.execute(members.values(values))
+    expelled_condition = Member.departure_reason == EXPELLED
+    values["name_birth_index"] = case((expelled_condition, Member.name_birth_index), else_=None)
+    session.execute(update(Member).where(Member.id.in_(member_ids)).values(values))
 
 
 class EraseFunction(Protocol):
+    """Erases one feature's data about these members."""
+
     def __call__(self, session: Session, *member_ids: UUID) -> None: ...
 
 

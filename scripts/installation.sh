@@ -89,16 +89,26 @@ save_logs() {
     docker compose logs --no-color --timestamps </dev/null | store_logs
 }
 
+# Prints how many containers have a line in the Compose log that is its input.
+count_containers() { awk '$2 == "|" && !seen[$1]++ { count++ } END { print count + 0 }'; }
+
 # keeping_logs COMMAND…: runs a command that may replace running containers, whose logs Docker then deletes.
 keeping_logs() (
     has_containers || { "$@"; exit; }
-    began_at=$(date -u +%Y-%m-%dT%H:%M:%SZ)
+    # The containers go on logging until the command stops them, so their logs are followed as well as saved.
+    expected=$(docker compose logs --no-color --tail 1 </dev/null | count_containers)
+    last_lines=$(mktemp)
+    docker compose logs --no-color --timestamps --tail 1 --follow </dev/null >"$last_lines" 2>/dev/null 9<&- &
+    follower=$!
+    stop_following() { kill "$follower" 2>/dev/null || true; wait; }
+    trap 'stop_following; rm "$last_lines"' EXIT
+    # Docker refuses to follow a container that it has begun to delete. A line from each one shows that it is being followed.
+    for _ in {1..300}; do
+        if (($(count_containers <"$last_lines") >= expected)) || ! kill -0 "$follower" 2>/dev/null; then break; fi
+        sleep 0.1
+    done
     save_logs >/dev/null ||
         fail "The logs could not be saved, so no container was replaced. Solve what is named above, or give the logs up by using docker compose itself."
-    # The containers go on logging until the command stops them.
-    last_lines=$(mktemp)
-    docker compose logs --no-color --timestamps --follow --since "$began_at" </dev/null >"$last_lines" 2>/dev/null 9<&- &
-    follower=$!
-    trap 'kill "$follower" 2>/dev/null || true; wait; store_logs <"$last_lines" >/dev/null || true; rm "$last_lines"' EXIT
+    trap 'stop_following; store_logs <"$last_lines" >/dev/null || true; rm "$last_lines"' EXIT
     "$@"
 )

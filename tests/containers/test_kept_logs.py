@@ -28,6 +28,12 @@ services:
     profiles: [commands]
     volumes: ["./backups:/backups$BACKUP_OPTIONS", "./samtal:/usr/local/bin/samtal:ro"]
 """
+# On a busy machine, Docker can replace a container sooner than it begins to follow its log.
+SLOW_TO_FOLLOW = """\
+#!/bin/sh
+case "$*" in *--follow*) sleep 5 ;; esac
+exec {docker} "$@"
+"""
 
 
 def run(clone: Path, command: str, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -69,7 +75,12 @@ def clone(tmp_path: Path) -> Iterator[Path]:
 
 
 def test_replaced_container_keeps_its_log_to_the_last_line(clone: Path) -> None:
-    run(clone, "scripts/compose up --detach", WORD="second").check_returncode()
+    slow_docker = clone / "bin/docker"
+    slow_docker.parent.mkdir()
+    slow_docker.write_text(SLOW_TO_FOLLOW.format(docker=shutil.which("docker")))
+    slow_docker.chmod(0o755)
+    path = f"{slow_docker.parent}{os.pathsep}{os.environ['PATH']}"
+    run(clone, "scripts/compose up --detach", WORD="second", PATH=path).check_returncode()
     assert "first" not in run(clone, "docker compose logs").stdout
     logs = search_logs(clone)
     assert "started first" in logs

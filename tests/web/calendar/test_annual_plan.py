@@ -161,14 +161,14 @@ def test_branch_plans_from_annual_plan_and_undoes_a_commitment(
 
 
 def test_plan_suggests_a_day_of_an_entry_that_ends_soon(page: Page, embedded: System) -> None:
-    plan_id = publish_annual_plan(embedded, "jamtland")
+    plan_id = publish_annual_plan(embedded, "dalarna")
     entries = embedded.call("GET", "campaign", f"/annual-plans/{plan_id}").json()["entries"]
     entry = min(entries, key=lambda candidate: candidate["from"])
     days = {"from": str(today()), "to": str(today())}
     assert embedded.call(
         "PATCH", "campaign", f"/annual-plans/{plan_id}/entries/{entry['id']}", days
     ).ok
-    sign_in(page, embedded, unit="2380")
+    sign_in(page, embedded, unit="2080")
     page.goto("/plan")
     page.get_by_role("listitem").filter(has_text=TITLE).get_by_role(
         "button", name="Planera"

@@ -133,10 +133,11 @@ def test_oversized_or_malformed_batch_is_rejected_entirely(
 
 @pytest.mark.extended
 def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> None:
+    new_caller = batch.api.system.token(subject=f"caller-{uuid4().hex}")
     with unchanged():
         expected = {"results": [], "created": 0, "exists": 0, "rejected": 0}
-        answer = batch.post([]).json()
-    # A route's own fields, such as those that tell a phone of voids, have nothing to tell.
+        answer = batch.api.send(batch.many, body={"items": []}, token=new_caller).json()
+    # A route's own fields, such as those that tell a phone of voids, have nothing to tell it.
     assert answer.pop("needs_new_token", False) is False
     assert answer == {name: [] for name in answer} | expected
 

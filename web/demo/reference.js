@@ -15,6 +15,8 @@ import { COURSE } from "./course.js";
 
 /** The branch in the published examples, which a small demo lacks. */
 const EXAMPLE_BRANCH = "1280";
+/** The services whose feeds have only internal events, which no other system may read. */
+const INTERNAL_FEEDS = ["Samtal mail", "Samtal access"];
 const NO_OPERATIONS = "This service serves only Samtal's own pages and services, so it has no operation to try.";
 
 /**
@@ -81,16 +83,15 @@ async function adaptExample({ operationId, parameters = [], requestBody }, demoA
 
 /**
  * Changes a service's OpenAPI document in place.
- * @param {{info: {description: string}, tags: unknown[], paths: Record<string, Record<string, Operation>>}} spec
+ * @param {{info: {title: string, description: string}, tags: {name: string}[], paths: Record<string, Record<string, Operation>>}} spec
  */
 export async function adaptDocument(spec) {
   spec.info.description = spec.info.description.replace(/\*\*To get a token.*/s, "");
-  // Mail and access have only a feed of internal events, which no other system may read.
-  if (Object.keys(spec.paths).every((path) => path.startsWith("/events"))) {
-    spec.info.description += NO_OPERATIONS;
-    spec.paths = {};
-    spec.tags = [];
+  if (INTERNAL_FEEDS.includes(spec.info.title)) {
+    spec.paths = Object.fromEntries(Object.entries(spec.paths).filter(([path]) => !path.startsWith("/events")));
+    spec.tags = spec.tags.filter(({ name }) => name !== "events");
   }
+  if (Object.keys(spec.paths).length === 0) spec.info.description += NO_OPERATIONS;
   const demoAccess = await fetchDemoAccess();
   const operations = Object.values(spec.paths).flatMap((methods) => Object.values(methods));
   for (const operation of operations) await adaptExample(operation, demoAccess);

@@ -163,11 +163,13 @@ def test_metrics_example_reads_the_branch_in_the_servers_year(page: Page) -> Non
     assert board["year"] == new_year.year
 
 
-@pytest.mark.parametrize("service", ["mail", "access"])
-def test_reference_offers_no_feed_of_internal_events(page: Page, service: str) -> None:
-    page.goto(f"/{service}/docs")
+def test_reference_offers_no_feed_of_internal_events(page: Page) -> None:
+    page.goto("/mail/docs")
     expect(page.get_by_text("it has no operation to try")).to_be_visible()
-    expect(page.locator(".opblock")).to_have_count(0)
+    expect(page.locator(".opblock, .opblock-tag")).to_have_count(0)
+    page.goto("/access/docs")
+    expect(page.locator(".opblock-summary-path")).to_have_text(["/webhooks/{connection}"])
+    expect(page.locator(".opblock-tag")).to_have_text(["webhooks"])
 
 
 def test_reference_links_to_the_catalogue_and_asks_for_no_token(page: Page) -> None:

@@ -159,8 +159,9 @@ class Registrar:
         self.system.settle()
         [course] = read(self.system, "training", "/courses?kind=digital_introduction")["items"]
         request = f"POST /sessions/{course['id']}/completions"
-        self.send(request, "training", member_id=self.known_record(member).id, completed_on=day)
-        member.own_completions.append(Fact(day, member.branch))
+        record = self.known_record(member)
+        self.send(request, "training", member_id=record.id, completed_on=day)
+        record.own_completions.append(Fact(day, member.branch))
 
     def merge_records(self) -> None:
         duplicate = self.pick(self.model.people)

@@ -60,9 +60,9 @@ def rotate(stack: Stack, thief: Thief) -> None:
 
 
 def read_saved_logs(stack: Stack) -> str:
-    newest = max(stack.folder.glob("backups/logs-*"))
-    assert datetime.strptime(newest.name, LOGS_FILE_NAME).date()  # noqa: DTZ007
-    return gzip.decompress(newest.read_bytes()).decode()
+    files = sorted(stack.folder.glob("backups/logs-*"))
+    assert all(datetime.strptime(file.name, LOGS_FILE_NAME) for file in files)  # noqa: DTZ007
+    return "".join(gzip.decompress(file.read_bytes()).decode() for file in files)
 
 
 def check_data(stack: Stack, member_id: str, conversations: int) -> str:

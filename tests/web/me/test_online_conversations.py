@@ -29,7 +29,7 @@ def test_online_conversation_counts_for_its_campaign(page: Page, embedded: Syste
     )
     page.get_by_label("Argument att använda").fill("Alla barn ska kunna simma.")
     press(page, "Spara")
-    expect(page.get_by_text("Skriv högst fem").first).to_be_visible()
+    expect(page.get_by_role("alert")).to_contain_text("”bo@example.se” ser ut som en e-postadress")
     page.get_by_label("Texter att dela").fill("Vill du simma på söndag?\n\nVad tycker du?")
     submit_form(page)
     embedded.settle()

@@ -101,6 +101,14 @@ class Membership:
             return None
         return next((unit for since, unit in reversed(self.places) if since <= day), None)
 
+    def move(self, day: date, home: str) -> None:
+        """Add a transfer. Moving back to a unit that was left on that day undoes the transfers."""
+        for position, (since, _) in enumerate(self.places[1:]):
+            if since == day and self.places[position][1] == home:
+                del self.places[position + 1 :]
+                return
+        self.places.append((day, home))
+
 
 @dataclass
 class Task:
@@ -134,6 +142,13 @@ class Person:
     def since(self) -> date:
         """The earliest date allowed for the member's next change."""
         return self.last.left_on or self.last.places[-1][0]
+
+    def keep_one_first_task(self) -> None:
+        """Keep the earliest of several first tasks. If there is none, take the earliest task."""
+        candidates = [task for task in self.tasks if task.first] or self.tasks
+        earliest = min(candidates, key=lambda task: (task.started_on, task.id), default=None)
+        for task in self.tasks:
+            task.first = task is earliest
 
 
 @dataclass
@@ -206,6 +221,7 @@ class Register(RuleBasedStateMachine):
         self.count = Count()
         self.merges: list[tuple[Person, Person, list[Task]]] = []
         self.moved_calls: dict[UUID, set[UUID]] = {}
+        self.first_before_merge: dict[UUID, list[Task]] = {}
         self.today = clock.today()
 
     def teardown(self) -> None:
@@ -290,7 +306,7 @@ class Register(RuleBasedStateMachine):
             assert transfer_member(
                 session, load_tree(session), locked(session, Member, person.id), request
             ).has_changed
-        person.last.places.append((day, home))
+        person.last.move(day, home)
 
     @precondition(lambda self: self.count.of_status("left"))
     @rule(data=st.data())
@@ -327,10 +343,8 @@ class Register(RuleBasedStateMachine):
         self.merges.append((mistake, into, mistake.tasks))
         into.tasks = into.tasks + mistake.tasks
         mistake.tasks = []
-        # One person has one first task, which is the earlier of the two records' first tasks.
-        first_tasks = [task for task in into.tasks if task.first]
-        if len(first_tasks) == 2:
-            max(first_tasks, key=lambda task: (task.started_on, task.id)).first = False
+        self.first_before_merge[mistake.id] = [task for task in into.tasks if task.first]
+        into.keep_one_first_task()
         self.moved_calls[mistake.id] = set(mistake.calls)
         into.calls = into.calls | mistake.calls
         mistake.calls = {}
@@ -351,9 +365,10 @@ class Register(RuleBasedStateMachine):
         for call_id in self.moved_calls.pop(person.id) & into.calls.keys():
             person.calls[call_id] = into.calls.pop(call_id)
         self.count_days(person)
-        for holder in (person, into):
-            if holder.tasks and not any(task.first for task in holder.tasks):
-                min(holder.tasks, key=lambda task: (task.started_on, task.id)).first = True
+        for task in self.first_before_merge.pop(person.id):
+            task.first = True
+        person.keep_one_first_task()
+        into.keep_one_first_task()
 
     def reversible_merges(self) -> list[tuple[Person, Person, list[Task]]]:
         """Return the merges that can be undone: the latest into each target that still exists."""
@@ -394,10 +409,7 @@ class Register(RuleBasedStateMachine):
         with self.transaction() as session:
             assert void_role(session, locked(session, HeldRole, task.id)).has_changed
         person.tasks.remove(task)
-        if person.tasks and not any(other_task.first for other_task in person.tasks):
-            min(
-                person.tasks, key=lambda other_task: (other_task.started_on, other_task.id)
-            ).first = True
+        person.keep_one_first_task()
 
     @precondition(lambda self: self.count.of_status("member"))
     @rule(data=st.data(), days=st.sampled_from((0, 3, 7, 8)))

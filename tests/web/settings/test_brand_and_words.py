@@ -117,7 +117,7 @@ def test_chair_writes_and_empties_the_harassment_text(page: Page, embedded: Syst
     choose_list(page, "Trakasserier")
     field.fill("Ring\x07")
     click(page, "Spara")
-    expect(page.get_by_role("link", name="Skriv högst 2 000 tecken")).to_be_visible()
+    expect(page.get_by_role("link", name="Det finns ett osynligt tecken")).to_be_visible()
     check_accessibility(page)
     for text, shown in (
         ("Ring <b>Tyra</b>.\nEller Ture.", "Ring <b>Tyra</b>."),

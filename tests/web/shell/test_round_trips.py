@@ -68,4 +68,5 @@ def test_own_details_load_texts_only_in_the_readers_language(page: Page, embedde
     wait_until_loaded(page)
     urls = page.evaluate("performance.getEntriesByType('resource').map((entry) => entry.name)")
     assert any(url.endswith("/export/sv.js") for url in urls)
-    assert [url for url in urls if url.endswith("/en.js")] == []
+    # The access log has purposes that the services store in English, and the page translates them.
+    assert [url.split("/")[-2] for url in urls if url.endswith("/en.js")] == ["stored"]

@@ -3,6 +3,7 @@
 /** @import { Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
 import { formatDay } from "../../../texts/formats.js";
+import { isInUse } from "../../../texts/programme.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { confirm } from "../../../ui/dialog.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -92,7 +93,7 @@ export default function applications({ unit }) {
   const table = new Table({
     label: t("applications.title"),
     key: (application) => application.id,
-    empty: emptyState(t("applications.none")),
+    empty: emptyState(t(isInUse("personal_number") ? "applications.none" : "applications.none_without_numbers")),
     columns: [
       { label: t("meet.name"), cell: renderNameCell },
       { label: t("applications.contact"), cell: renderContact },

@@ -22,6 +22,8 @@ export default {
   "applications.member": "Is already a member",
   "applications.none":
     "Nobody is waiting. People who join on the web come here if {party.the} requires approval, if they state a personal number, or if a present or former member here has their e-mail address.",
+  "applications.none_without_numbers":
+    "Nobody is waiting. People who join on the web come here if {party.the} requires approval, or if a present or former member here has their e-mail address.",
   "applications.same_address": "Same e-mail as somebody in the register",
   "applications.same_number": "Same personal number as somebody in the register",
   "applications.same_number_help":

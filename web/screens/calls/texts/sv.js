@@ -21,6 +21,8 @@ export default {
   "applications.member": "Är redan medlem",
   "applications.none":
     "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande, om de anger personnummer eller om en nuvarande eller tidigare medlem här har deras e-postadress.",
+  "applications.none_without_numbers":
+    "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande eller om en nuvarande eller tidigare medlem här har deras e-postadress.",
   "applications.same_address": "Samma e-post som någon i registret",
   "applications.same_number": "Samma personnummer som någon i registret",
   "applications.same_number_help":

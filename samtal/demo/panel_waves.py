@@ -43,8 +43,7 @@ class Wave:
     def __init__(self, plan: Plan, number: int) -> None:
         self._plan = plan
         self._number = number
-        # Metrics orders the waves of one day by id, so the first wave gets the lowest id.
-        self._id = sorted(plan.id("wave", name) for name in WAVES)[number]
+        self._id = plan.id("wave", WAVES[number])
         self._mailbox = Mailbox(PANEL_LINK)
         self._tokens: list[str] = []
 

@@ -72,9 +72,9 @@ def stages(plan: Plan) -> list[Stage]:
         _roles_and_calls(plan, cast, waves),
         *_activities_and_doors(plan, cast, calendar, areas),
         *_courses(plan, cast),
-        _stage(
-            "The panel", (wave.answers() for wave in waves), voice.visibility(plan, cast.all_roles)
-        ),
+        # A stage's events are sent at the same time, and the wave that closes last is the latest.
+        *(_stage("The panel", [wave.answers()]) for wave in waves),
+        _stage("The panel", voice.visibility(plan, cast.all_roles)),
         _stage("Departures", member_events.departures(cast.everybody)),
         _stage("Mailings", voice.mailings(plan, activities.coming_with_guests(plan, calendar))),
     ]

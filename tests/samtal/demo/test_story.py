@@ -223,6 +223,14 @@ def test_roles_to_try_are_filled_in_first_stages() -> None:
     assert {role for role, _ in set(DEMO_ROLES) - roles} == {"member", "volunteer"}
 
 
+def test_panel_waves_close_one_after_the_other() -> None:
+    closings_by_stage = [
+        sum(r.path.startswith("/panel/waves/") and r.path.endswith("/close") for r in requests)
+        for requests in (requests_of(stage.events) for stage in story.stages(plan_of(SUMMER)))
+    ]
+    assert [count for count in closings_by_stage if count] == [1, 1]
+
+
 def test_later_run_adds_events_and_changes_none() -> None:
     def generated(plan: Plan) -> list[object]:
         """Leave out the requests that depend on the day of the run.

@@ -11,6 +11,7 @@ from tests.support.secret_mail import (
     code_link_sent_to,
     code_sent_to,
     joining_code_sent_to,
+    texts_sent_to,
 )
 from tests.web.conftest import check_accessibility, new_page
 from tests.web.steps.joining import enter_code, send_details
@@ -46,19 +47,22 @@ def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None
     expect(page.locator(".description-list")).to_contain_text(email)
 
 
-def test_fourth_form_says_the_limit_and_first_code_works_elsewhere(
+def test_fourth_form_mails_the_limit_and_first_code_works_elsewhere(
     page: Page, browser: Browser, embedded: System
 ) -> None:
     address = f"{uuid4().hex}@example.se"
     page.goto(f"/bli-medlem/{BRANCH}")
     for _ in range(3):
         send_details(page, "Siv Sen", f"{address}\u200b")
-        expect(page.get_by_text("Vi har skickat ett mejl")).to_be_visible()
+        expect(page.get_by_text("Leta efter vårt mejl")).to_be_visible()
         page.get_by_role("button", name="få en ny kod").click()
     page.reload()
     send_details(page, "Siv Sen", address)
-    expect(page.get_by_text("så vi skickade ingen ny")).to_be_visible()
+    # The page must not reveal that the address has been used, so only a mail tells of the limit.
+    expect(page.get_by_text("Leta efter vårt mejl")).to_be_visible()
     code = joining_code_sent_to(embedded, address)
+    embedded.settle_mail()
+    assert sum("fick ingen ny" in text for text in texts_sent_to(embedded, address)) == 1
 
     with new_page(browser, embedded) as phone:
         phone.goto("/bli-medlem")

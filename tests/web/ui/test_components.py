@@ -113,7 +113,7 @@ def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
 def test_toast_leaves_the_buttons_of_a_long_form_free(screen: Page) -> None:
     screen.evaluate("""async () => {
       const main = document.querySelector("script[src]").src;
-      const { showErrorToast } = await import(new URL("../ui/mutation.js", main));
+      const { showErrorToast } = await import(new URL("../ui/toast.js", main));
       const fields = (f) => f.textarea("text", "Text", { rows: 40 });
       openFormDialog({ title: "Lång", fields, save: async () => {} });
       showErrorToast("Det gick inte att spara ändringen. Försök igen om en stund.");

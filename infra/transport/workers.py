@@ -97,5 +97,8 @@ def spawn_thread(container: Any, function: Callable[[], Any]) -> Any:
         except (DeclarationConflict, ConfigError):
             # Let `container.wait` raise the error. If it is raised here, eventlet prints it too.
             eventlet.spawn(container.kill, sys.exc_info())
+        except eventlet.Timeout as timeout:
+            # It is no Exception, so nameko would leave the service running without this thread.
+            raise TimeoutError from timeout
 
     return container.spawn_managed_thread(run)

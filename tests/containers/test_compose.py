@@ -325,6 +325,18 @@ def test_service_can_access_only_its_own_database(stack: Stack) -> None:
         stack.compose(*psql, url.replace("training:", "campaign:").format(service="campaign"))
 
 
+def test_consumer_can_drop_an_open_connection_with_the_images_python(stack: Stack) -> None:
+    """It does so before it reconnects, and eventlet's threads differ between Python's versions."""
+    program = """
+import eventlet; eventlet.monkey_patch()
+from pathlib import Path
+from infra.transport.rabbitmq.consumer_connection import ConsumerConnection
+ConsumerConnection(Path("/run/secrets/amqp_uri").read_text().strip(), 60).close()
+print("closed")
+"""
+    assert "closed" in stack.compose("exec", "-T", "metrics", "python", "-c", program)
+
+
 def test_image_does_not_contain_pytest_or_second_python(stack: Stack) -> None:
     script = "ls -d /venv/lib/python*; ! ls -d /venv/lib/python*/site-packages/pytest*"
     output = stack.compose("exec", "-T", "metrics", "sh", "-c", f"{script} 2>/dev/null")

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from queue import Queue
-from threading import Thread
+from threading import Event, Thread
 from typing import Any
 
 import pika
@@ -86,8 +86,8 @@ class ConsumerConnection:
         self._loop = self._connection.ioloop
         # pika's own time limit does not cover looking up the host's name.
         self._deadline = self._loop.call_later(seconds, self._give_up)
-        self._thread = Thread(target=self._run, daemon=True)
-        self._thread.start()
+        self._loop_ended = Event()
+        Thread(target=self._run, daemon=True).start()
         self._wait()  # Until the connection is open or has failed.
 
     def open_channel(self) -> None:
@@ -131,7 +131,8 @@ class ConsumerConnection:
         """Close the connection. The broker redelivers any unacknowledged messages."""
         if not self._connection.is_closed:
             self._loop.add_callback_threadsafe(self._close)
-            self._thread.join(wait_seconds)
+            # Not `Thread.join`, whose time limit eventlet turns into an error from Python 3.13.
+            self._loop_ended.wait(wait_seconds)
 
     def _wait(self) -> Reply:
         reply = self._replies.get()
@@ -147,6 +148,7 @@ class ConsumerConnection:
             self.fail(error)
         finally:
             self._loop.close()
+            self._loop_ended.set()
 
     def _reply(self, *arguments: Any) -> None:
         self._replies.put(arguments)

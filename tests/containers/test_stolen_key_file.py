@@ -2,7 +2,7 @@
 
 import gzip
 import shutil
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pika
@@ -61,7 +61,10 @@ def rotate(stack: Stack, thief: Thief) -> None:
 
 def read_saved_logs(stack: Stack) -> str:
     files = sorted(stack.folder.glob("backups/logs-*"))
-    assert all(datetime.strptime(file.name, LOGS_FILE_NAME) for file in files)  # noqa: DTZ007
+    for file in files:
+        # The watcher reads a file's age from its name, in order to delete it when it is old.
+        saved_at = datetime.strptime(file.name, LOGS_FILE_NAME).replace(tzinfo=UTC)
+        assert saved_at <= datetime.now(UTC)
     return "".join(gzip.decompress(file.read_bytes()).decode() for file in files)
 
 

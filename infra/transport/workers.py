@@ -98,7 +98,8 @@ def spawn_thread(container: Any, function: Callable[[], Any]) -> Any:
             # Let `container.wait` raise the error. If it is raised here, eventlet prints it too.
             eventlet.spawn(container.kill, sys.exc_info())
         except eventlet.Timeout as timeout:
-            # It is no Exception, so nameko would leave the service running without this thread.
+            # nameko stops a service whose thread raises an Exception, but eventlet's Timeout is
+            # only a BaseException. The service would go on running without this thread.
             raise TimeoutError from timeout
 
     return container.spawn_managed_thread(run)

@@ -28,7 +28,7 @@ SEED = 20_261_123
 PACE = 0.3
 PLAN = [
     ["kill-leader", "kill-unacknowledged", "twice", "freeze-smtp"],
-    ["cut-database", "poison", "kill-mail-unanswered"],
+    ["cut-database", "poison", "huge", "bad-headers", "kill-mail-unanswered"],
     ["cut-broker", "restart-database", "backwards", "kill-smtp"],
     ["clock-set-back", "kill-unconfirmed", "cut-smtp-unanswered"],
     ["rolling-restart"],
@@ -88,7 +88,7 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
     outcome.complaints = [c for c in outcome.complaints if "more than" not in c]
     assert outcome.good, table(outcome)
     assert outcome.events > 500
-    assert outcome.dead_letters_found == 7
+    assert outcome.dead_letters_found == 9
     assert outcome.deliveries["sent"] > outcome.deliveries["unknown"] >= 2
 
 

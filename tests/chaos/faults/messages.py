@@ -9,6 +9,8 @@ from uuid import UUID
 
 import amqp
 
+from infra.events.event import MAX_EVENT_BYTES
+from infra.transport.rabbitmq.deliveries import OVERSIZED_SAMPLE_BYTES
 from tests.chaos.faults.clock import await_clock
 from tests.chaos.faults.fault import Fault, keep_active
 from tests.chaos.stage import Stage
@@ -69,6 +71,12 @@ def feed(stage: Stage, source: str, chance: Random) -> list[dict[str, Any]]:
         "items"
     ]
     return items
+
+
+def _first_conversation(stage: Stage) -> dict[str, Any]:
+    """Return an event that metrics subscribes to, which the feed's very first need not be."""
+    items = stage.get("campaign", f"/events?limit={MAX_EVENTS}")["items"]
+    return next(item for item in items if item["type"] == "campaign.conversation_logged.v1")
 
 
 def _again(stage: Stage, items: Sequence[dict[str, Any]]) -> None:
@@ -145,7 +153,7 @@ def late(stage: Stage, chance: Random, pace: float) -> None:
 
 def poison(stage: Stage, chance: Random, pace: float) -> None:
     """Publish invalid messages that the metrics service must dead-letter unchanged."""
-    known = stage.get("campaign", "/events?limit=1")["items"][0]
+    known = _first_conversation(stage)
     unique = str(UUID(int=chance.getrandbits(128))).encode()
     bodies = [
         b"\xff\xfe" + unique,
@@ -160,23 +168,23 @@ def poison(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def huge(stage: Stage, chance: Random, pace: float) -> None:
-    """Publish 10 MB of garbage, and a valid event with a 10 MB unknown field."""
-    _offer(stage, [chance.randbytes(16) + b"x" * TEN_MEGABYTES])
-    (known,) = stage.get("campaign", "/events?limit=1")["items"]
-    _again(stage, [{**known, "unknown": "x" * TEN_MEGABYTES}])
+    """Publish 10 MB of garbage, and an event with a 10 MB unknown field. Both are too large."""
+    padded = json.dumps({**_first_conversation(stage), "unknown": "x" * TEN_MEGABYTES})
+    _offer(stage, [chance.randbytes(16) + b"x" * TEN_MEGABYTES, padded.encode()])
 
 
 def _offer(stage: Stage, bodies: Sequence[bytes]) -> None:
+    """Publish messages that must become dead letters: whole, or their beginning if too large."""
     for body in bodies:
-        stage.expect_dead_letter(body)
+        is_oversized = len(body) > MAX_EVENT_BYTES
+        stage.expect_dead_letter(body[:OVERSIZED_SAMPLE_BYTES] if is_oversized else body)
     stored = {"delivery_mode": 2}
     publish(stage, [("campaign.events", "conversation_logged", body, stored) for body in bodies])
 
 
 def bad_headers(stage: Stage, chance: Random, pace: float) -> None:
     """Republish a valid event with headers and content types that crash a naive consumer."""
-    (item,) = stage.get("campaign", "/events?limit=1")["items"]
-    body = json.dumps(item).encode()
+    body = json.dumps(_first_conversation(stage)).encode()
     oddities: list[dict[str, Any]] = [
         {"application_headers": {"nameko.call_id_stack": 5}},
         {"application_headers": {"nameko.call_id_stack": ["x"] * 5000}},
@@ -184,8 +192,7 @@ def bad_headers(stage: Stage, chance: Random, pace: float) -> None:
         {"content_type": "application/json", "content_encoding": "no-such-encoding"},
         {"content_type": "application/x-python-serialize"},
     ]
-    key = item["type"].split(".")[1]
-    publish(stage, [("campaign.events", key, body, odd) for odd in oddities])
+    publish(stage, [("campaign.events", "conversation_logged", body, odd) for odd in oddities])
     stage.offered_again += len(oddities)
 
 

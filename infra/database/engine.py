@@ -52,6 +52,9 @@ A SQLite file may have been replaced by a backup while it was closed, so the eve
 epoch whenever it sees a new id.
 """
 
+ONLY_WRITER = "only_writer"
+"""This key is true in a writing session if nobody else writes its tables, so it needs no locks."""
+
 STARTED_AT = "started_at"
 """Under this key, a reading session has its start time, according to `time.monotonic()`."""
 
@@ -83,7 +86,7 @@ class Database:
     waits_for_disk: ClassVar[bool] = True
     """Whether commits to SQLite wait for the disk. Only the demo turns this off, for speed."""
 
-    def __init__(self, url: str, service: str) -> None:
+    def __init__(self, url: str, service: str, *, is_only_writer: bool = False) -> None:
         self.service = service
         self.is_sqlite = url.startswith("sqlite")
         if self.is_sqlite:
@@ -100,7 +103,7 @@ class Database:
         self._disk = DiskWatch(self.engine)
         # With this option, SQLite takes its write lock when the transaction begins.
         self._writer = self.engine.execution_options(writing=True)
-        self._info = {OPENING: uuid4().hex}
+        self._info = {OPENING: uuid4().hex, ONLY_WRITER: is_only_writer}
         self._after_commit: dict[str, list[Callable[[], None]]] = defaultdict(list)
 
     @contextmanager

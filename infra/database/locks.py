@@ -5,6 +5,8 @@ from enum import Enum, unique
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra.database.engine import ONLY_WRITER
+
 
 @unique
 class AdvisoryLock(Enum):
@@ -53,7 +55,7 @@ class AdvisoryLock(Enum):
 def advisory_lock(session: Session, lock: AdvisoryLock, *, shared: bool = False) -> None:
     """Take an advisory lock until the transaction ends.
 
-    This does nothing on SQLite, which has a single writer.
+    This does nothing where there is a single writer, as there always is on SQLite.
     """
     _take_lock(session, lock.value, shared=shared)
 
@@ -68,6 +70,6 @@ def advisory_lock_by_hash(session: Session, digest: bytes) -> None:
 
 
 def _take_lock(session: Session, number: int, *, shared: bool) -> None:
-    if session.get_bind().dialect.name == "postgresql":
+    if session.get_bind().dialect.name == "postgresql" and not session.info.get(ONLY_WRITER):
         lock = func.pg_advisory_xact_lock_shared if shared else func.pg_advisory_xact_lock
         session.execute(select(lock(number)))

@@ -40,7 +40,9 @@ class ShadowDatabase:
     def __init__(self, live: Database, rebuild_id: str) -> None:
         self._live = live
         self._name = PREFIX + rebuild_id
-        self.database = Database(self._url(), live.service)
+        # An advisory lock covers all schemas of a database. If the replay took the handlers' locks,
+        # it would hold up live counting, and could deadlock with it.
+        self.database = Database(self._url(), live.service, is_only_writer=True)
 
     def create(self) -> None:
         """Create and migrate the shadow database. Leftovers from earlier rebuilds are dropped."""

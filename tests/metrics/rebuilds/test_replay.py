@@ -13,7 +13,7 @@ from sqlalchemy import inspect, text
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
-from infra.database import Database
+from infra.database import AdvisoryLock, Database, advisory_lock
 from infra.events import inbox, losses
 from infra.events.feed import END_OF_FEED
 from infra.localisation import clock
@@ -311,6 +311,16 @@ def test_live_batch_waits_for_table_swap(
     assert_done(rebuild(briefly_counted))
     counting.join()
     assert rows(briefly_counted.database) == expected_rows(briefly_counted, tmp_path)
+
+
+@pytest.mark.parametrize("empty_metrics", ["postgresql"], indirect=True)
+def test_rebuild_does_not_wait_for_the_locks_of_live_handlers(briefly_counted: Metrics) -> None:
+    before = rows(briefly_counted.database)
+    with briefly_counted.database.transaction() as session:
+        advisory_lock(session, AdvisoryLock.COMMITMENT_COUNTS)
+        advisory_lock(session, AdvisoryLock.OFFICER_COUNTS)
+        assert_done(rebuild(briefly_counted))
+    assert rows(briefly_counted.database) == before
 
 
 def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(

@@ -24,8 +24,11 @@ REFUSE = f"""
 CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql
 AS $$ BEGIN RAISE program_limit_exceeded; END $$;
 CREATE TRIGGER refuse BEFORE INSERT OR UPDATE ON day_counter
-FOR EACH ROW WHEN (NEW.day = '{REFUSED_DAY}') EXECUTE FUNCTION refuse()
+FOR EACH ROW WHEN (NEW.day = '{REFUSED_DAY}' AND NEW.measure LIKE 'conversations.%')
+EXECUTE FUNCTION refuse()
 """
+"""Refuses only conversations, since the report may also fulfil a commitment on the same day."""
+
 REFUSED_CONDITION = "error LIKE '%[54000]%'"
 
 

@@ -103,8 +103,10 @@ keeping_logs() (
     stop_following() { kill "$follower" 2>/dev/null || true; wait; }
     trap 'stop_following; rm "$last_lines"' EXIT
     # Docker refuses to follow a container that it has begun to delete. A line from each one shows that it is being followed.
-    for _ in {1..300}; do
-        if (($(count_containers <"$last_lines") >= expected)) || ! kill -0 "$follower" 2>/dev/null; then break; fi
+    deadline=$((SECONDS + 30))
+    while (($(count_containers <"$last_lines") < expected)) && kill -0 "$follower" 2>/dev/null; do
+        ((SECONDS < deadline)) ||
+            fail "Docker did not begin to follow the logs within 30 seconds, so no container was replaced. Try again when the machine is less busy."
         sleep 0.1
     done
     save_logs >/dev/null ||

@@ -31,7 +31,7 @@ services:
 # On a busy machine, Docker can replace a container sooner than it begins to follow its log.
 SLOW_TO_FOLLOW = """\
 #!/bin/sh
-case "$*" in *--follow*) sleep 5 ;; esac
+case "$*" in *--follow*) for _ in $(seq {seconds}); do sleep 1; done ;; esac
 exec {docker} "$@"
 """
 
@@ -74,13 +74,25 @@ def clone(tmp_path: Path) -> Iterator[Path]:
         run(clone, "docker compose down")
 
 
-def test_replaced_container_keeps_its_log_to_the_last_line(clone: Path) -> None:
+def replace_with_slow_docker(clone: Path, seconds: int) -> subprocess.CompletedProcess[str]:
+    """Replace the container, with a Docker that takes this long to begin following the logs."""
     slow_docker = clone / "bin/docker"
     slow_docker.parent.mkdir()
-    slow_docker.write_text(SLOW_TO_FOLLOW.format(docker=shutil.which("docker")))
+    slow_docker.write_text(SLOW_TO_FOLLOW.format(docker=shutil.which("docker"), seconds=seconds))
     slow_docker.chmod(0o755)
     path = f"{slow_docker.parent}{os.pathsep}{os.environ['PATH']}"
-    run(clone, "scripts/compose up --detach", WORD="second", PATH=path).check_returncode()
+    return run(clone, "scripts/compose up --detach", WORD="second", PATH=path)
+
+
+def test_container_stays_if_its_log_cannot_be_followed(clone: Path) -> None:
+    result = replace_with_slow_docker(clone, seconds=600)
+    assert result.returncode != 0
+    assert "did not begin to follow the logs" in result.stderr
+    assert "started first" in run(clone, "docker compose logs").stdout
+
+
+def test_replaced_container_keeps_its_log_to_the_last_line(clone: Path) -> None:
+    replace_with_slow_docker(clone, seconds=5).check_returncode()
     assert "first" not in run(clone, "docker compose logs").stdout
     logs = search_logs(clone)
     assert "started first" in logs

@@ -11,6 +11,7 @@ import traceback
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
+from datetime import timedelta
 from email import message_from_bytes, policy
 from functools import cache
 from importlib import import_module
@@ -21,7 +22,7 @@ from typing import Any
 from sqlalchemy import URL, Engine, event, inspect, select
 
 from infra import config
-from infra.database import Base, Database
+from infra.database import Base, Database, clock_leaps
 from infra.events import local_bus, relay
 from tests.support import job_control
 
@@ -59,6 +60,8 @@ def install() -> None:
     # A consumer that polled would see one database put back and another not yet. A commit wakes it.
     local_bus.POLL_INTERVAL_SECONDS = job_control.NEVER_SECONDS
     relay.POLL_INTERVAL_SECONDS = job_control.NEVER_SECONDS
+    # The hourly renewal would write a row in the middle of whichever case runs after an hour.
+    clock_leaps.RENEW_TRUST_AFTER = timedelta(days=1)
     # Allow PostgreSQL without RabbitMQ, whose queues could not be put back to a mark.
     config._check_mode = lambda amqp_uri, database_url: None
     job_control.HANDLERS["/stored"] = _answer

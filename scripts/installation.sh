@@ -104,7 +104,12 @@ keeping_logs() (
     trap 'stop_following; rm "$last_lines"' EXIT
     # Docker refuses to follow a container that it has begun to delete. A line from each one shows that it is being followed.
     deadline=$((SECONDS + 30))
-    while (($(count_containers <"$last_lines") < expected)) && kill -0 "$follower" 2>/dev/null; do
+    while (($(count_containers <"$last_lines") < expected)); do
+        if ! kill -0 "$follower" 2>/dev/null; then
+            # The follower ends without an error if no container is running.
+            wait "$follower" || fail "Docker could not follow the logs, so no container was replaced. To see why, run: docker compose logs --follow"
+            break
+        fi
         ((SECONDS < deadline)) ||
             fail "Docker did not begin to follow the logs within 30 seconds, so no container was replaced. Try again when the machine is less busy."
         sleep 0.1

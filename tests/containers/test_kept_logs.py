@@ -28,10 +28,9 @@ services:
     profiles: [commands]
     volumes: ["./backups:/backups$BACKUP_OPTIONS", "./samtal:/usr/local/bin/samtal:ro"]
 """
-# On a busy machine, Docker can replace a container sooner than it begins to follow its log.
-SLOW_TO_FOLLOW = """\
+HINDERED_DOCKER = """\
 #!/bin/sh
-case "$*" in *--follow*) for _ in $(seq {seconds}); do sleep 1; done ;; esac
+case "$*" in *--follow*) {before_following} ;; esac
 exec {docker} "$@"
 """
 
@@ -74,25 +73,38 @@ def clone(tmp_path: Path) -> Iterator[Path]:
         run(clone, "docker compose down")
 
 
-def replace_with_slow_docker(clone: Path, seconds: int) -> subprocess.CompletedProcess[str]:
-    """Replace the container, with a Docker that takes this long to begin following the logs."""
-    slow_docker = clone / "bin/docker"
-    slow_docker.parent.mkdir()
-    slow_docker.write_text(SLOW_TO_FOLLOW.format(docker=shutil.which("docker"), seconds=seconds))
-    slow_docker.chmod(0o755)
-    path = f"{slow_docker.parent}{os.pathsep}{os.environ['PATH']}"
+def replace_container(clone: Path, before_following: str) -> subprocess.CompletedProcess[str]:
+    """Replace the container, with a Docker that runs this shell command before it follows a log."""
+    script = HINDERED_DOCKER.format(
+        docker=shutil.which("docker"), before_following=before_following
+    )
+    docker = clone / "bin/docker"
+    docker.parent.mkdir()
+    docker.write_text(script)
+    docker.chmod(0o755)
+    path = f"{docker.parent}{os.pathsep}{os.environ['PATH']}"
     return run(clone, "scripts/compose up --detach", WORD="second", PATH=path)
 
 
-def test_container_stays_if_its_log_cannot_be_followed(clone: Path) -> None:
-    result = replace_with_slow_docker(clone, seconds=600)
+@pytest.mark.parametrize(
+    ("hindrance", "cause"),
+    [
+        ("exec sleep 600", "did not begin to follow the logs"),
+        ("exit 1", "could not follow the logs"),
+    ],
+)
+def test_container_stays_if_its_log_cannot_be_followed(
+    clone: Path, hindrance: str, cause: str
+) -> None:
+    result = replace_container(clone, before_following=hindrance)
     assert result.returncode != 0
-    assert "did not begin to follow the logs" in result.stderr
+    assert cause in result.stderr
     assert "started first" in run(clone, "docker compose logs").stdout
 
 
 def test_replaced_container_keeps_its_log_to_the_last_line(clone: Path) -> None:
-    replace_with_slow_docker(clone, seconds=5).check_returncode()
+    # On a busy machine, Docker can replace a container sooner than it begins to follow its log.
+    replace_container(clone, before_following="sleep 5").check_returncode()
     assert "first" not in run(clone, "docker compose logs").stdout
     logs = search_logs(clone)
     assert "started first" in logs

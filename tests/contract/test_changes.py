@@ -10,7 +10,7 @@ from infra.security.scopes import CONNECTION_SCOPES, STABLE_ONLY
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.seeded_data import SeededData
-from tests.web.own_installation import embedded
+from tests.support.own_installation import embedded
 
 __all__ = ["embedded"]
 

@@ -1,9 +1,11 @@
 """Hands out branches, so that tests which share an installation cannot see each other's data."""
 
+import inspect
 import re
 import sys
 from collections.abc import Iterator
 from functools import cache
+from pathlib import Path
 
 from infra.programme.current import PROGRAMME
 from tests.support.process import PROJECT
@@ -13,11 +15,14 @@ SHORTEST_NAME = 5
 
 
 def unused_branch() -> str:
-    """Return the code of a branch that no test names, and that no other call has returned.
+    """Return the code of a branch that no test names, and that is new in the installation.
 
-    Call it in a test, or at the top of a file whose tests share the branch.
+    Call it in a test, or at the top of a file whose tests share the branch. Each file of browser
+    tests has its own installation, and so can use all the branches again.
     """
-    code = next(_unnamed_branches(), None)
+    caller = Path(inspect.stack(context=0)[1].filename)
+    browser_file = caller if caller.is_relative_to(PROJECT / "tests/web") else None
+    code = next(_unnamed_branches(browser_file), None)
     assert code, "All branches are taken. Let a file's tests share one, or start an installation."
     # The branch depends on which tests ran before, so a failure's output should name it.
     print(f"Using branch {code}, {name_of(code)}.", file=sys.stderr)
@@ -30,27 +35,23 @@ def name_of(code: str) -> str:
 
 
 @cache
-def _unnamed_branches() -> Iterator[str]:
-    """A test that names a district may count or mail all its branches, so those are left out.
+def _unnamed_branches(browser_file: Path | None) -> Iterator[str]:
+    """Return the branches of one browser file's installation, or of those that the others share.
 
-    A run of all the browser tests needs more branches than that leaves. It has an installation of
-    its own, so it continues with the districts that only other tests name.
+    A test that names a district may count or mail all its branches, so those are left out.
     """
-    named = _names_in("tests")
-    named_by_browser_tests = _names_in("tests/web")
-    branches = [
-        unit
+    named = _names_in_tests()
+    return (
+        unit.code
         for unit in PROGRAMME.units
         if unit.kind == "branch"
-        and unit.code not in named
-        and unit.parent not in named_by_browser_tests
+        and named.isdisjoint((unit.code, unit.parent))
         and len(unit.name) >= SHORTEST_NAME
-    ]
-    yield from (branch.code for branch in branches if branch.parent not in named)
-    yield from (branch.code for branch in branches if branch.parent in named)
+    )
 
 
-def _names_in(folder: str) -> set[str]:
-    """Return the words in a folder's Python files that could be a unit's code."""
-    source = "".join(file.read_text("utf-8") for file in PROJECT.glob(f"{folder}/**/*.py"))
+@cache
+def _names_in_tests() -> set[str]:
+    """Return the words in the tests' Python files that could be a unit's code."""
+    source = "".join(file.read_text("utf-8") for file in PROJECT.glob("tests/**/*.py"))
     return set(re.findall(r"""["'=/]([\w-]+)""", source))

@@ -27,6 +27,7 @@ from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.browser import OPTIONS, browser_path
+from tests.support.own_installation import embedded  # noqa: F401
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
@@ -144,7 +145,7 @@ def new_page(
 
 
 @pytest.fixture
-def page(browser: Browser, embedded: System) -> Iterator[Page]:
+def page(browser: Browser, embedded: System) -> Iterator[Page]:  # noqa: F811
     with new_page(browser, embedded) as page:
         yield page
 

@@ -9,9 +9,6 @@ from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
-from tests.web.own_installation import embedded
-
-__all__ = ["embedded"]
 
 DISTRICT = "jamtland"
 BRANCH = "2380"

@@ -18,9 +18,8 @@ from tests.access.conftest import set_progress
 from tests.conftest import System
 from tests.support.process import PROJECT
 from tests.web.conftest import DESK, PHONE, check_accessibility, new_page, site_of
-from tests.web.own_installation import embedded
 
-__all__ = ["embedded", "set_progress"]
+__all__ = ["set_progress"]
 
 pytestmark = pytest.mark.usefixtures("set_progress")
 

@@ -16,10 +16,7 @@ from tests.support.panel import answered_wave
 from tests.web.conftest import check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.controls import expect_toast, follow, press
 from tests.web.menus import choose_more
-from tests.web.own_installation import embedded
 from tests.web.steps.conversations import report_from_home
-
-__all__ = ["embedded"]
 
 BRANCH = "2523"
 """A branch, Gällivare, that no other test reports conversations from."""

@@ -12,7 +12,7 @@ from tests.conftest import System
 from tests.web.conftest import sign_in
 from tests.web.steps.members import add_member
 
-# Grums and Forshaga, which no other test on a shared installation uses.
+# Grums and Forshaga.
 BRANCH = "1764"
 NEIGHBOUR = "1763"
 

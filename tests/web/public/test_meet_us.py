@@ -12,11 +12,8 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, sign_in
-from tests.web.own_installation import embedded
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import prospects, send
-
-__all__ = ["embedded"]
 
 # Branches of Norrbotten. No other test plans activities there.
 BODEN = "2582"

@@ -21,6 +21,7 @@ def unused_branch() -> str:
     tests has its own installation, and so can use all the branches again.
     """
     caller = Path(inspect.stack(context=0)[1].filename)
+    assert caller.match("test_*.py"), "Take the branch in a test file, and pass it to this helper."
     browser_file = caller if caller.is_relative_to(PROJECT / "tests/web") else None
     code = next(_unnamed_branches(browser_file), None)
     assert code, "All branches are taken. Let a file's tests share one, or start an installation."
@@ -36,8 +37,9 @@ def name_of(code: str) -> str:
 
 @cache
 def _unnamed_branches(browser_file: Path | None) -> Iterator[str]:
-    """Return the branches of one browser file's installation, or of those that the others share.
+    """Return the branches that are left for a file of browser tests, or for all other tests (None).
 
+    The cache keeps one iterator for each file, so that no branch is handed out twice in it.
     A test that names a district may count or mail all its branches, so those are left out.
     """
     named = _names_in_tests()

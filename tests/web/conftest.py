@@ -23,11 +23,14 @@ from playwright.sync_api import (
 from infra.config import SERVICES
 from infra.programme.current import PROGRAMME
 from tests.access.client import Device, Member, ok, signed_in
-from tests.access.conftest import device, new_link  # noqa: F401
+from tests.access.conftest import device, new_link
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.browser import OPTIONS, browser_path
-from tests.support.own_installation import embedded  # noqa: F401
+from tests.support.own_installation import embedded
+
+# These fixtures apply to all browser tests, so each file gets its own `embedded` installation.
+__all__ = ["device", "embedded", "new_link"]
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
@@ -145,7 +148,7 @@ def new_page(
 
 
 @pytest.fixture
-def page(browser: Browser, embedded: System) -> Iterator[Page]:  # noqa: F811
+def page(browser: Browser, embedded: System) -> Iterator[Page]:
     with new_page(browser, embedded) as page:
         yield page
 

@@ -41,16 +41,6 @@ def answer(page: Page, name: str, label: str) -> None:
     page.get_by_label(label).check()
 
 
-def choose_course(page: Page, title: str) -> None:
-    """Other tests add courses for the whole party, and a long list is drawn as a menu."""
-    dialog = page.get_by_role("dialog", name="Bjud in till kurs")
-    choice = dialog.locator("option, label").filter(has_text=title)
-    if value := choice.get_attribute("value"):
-        dialog.get_by_role("combobox").select_option(value)
-    else:
-        choice.click()
-
-
 def search(page: Page, text: str) -> None:
     page.get_by_role("searchbox").fill(text)
     press_last(page, "Sök")
@@ -85,7 +75,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     answer(page, name, "Vi pratade")
     add_interest(page, "Skola")
     press_last(page, "Bjud in till kurs")
-    choose_course(page, "Ny i Borlänge")
+    page.get_by_role("dialog", name="Bjud in till kurs").get_by_label("Ny i Borlänge").check()
     press_last(page, "Bjud in 1 medlem")
     expect(page.get_by_role("dialog").get_by_text("på väg till en person.")).to_be_visible()
     press_last(page, "Välj mentor")
@@ -222,10 +212,6 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     )
     sign_in(page, embedded, unit="gotland", paid_until=str(today()))
     page.goto("/")
-    page.locator(".week li").first.wait_for()
-    # Other tests in this installation can give the district more urgent to-dos.
-    for show_more in page.get_by_role("button", name=re.compile(r"Visa \d+ till")).all():
-        show_more.click()
     line = page.get_by_role("link", name="Börja ringa")
     count = line.get_attribute("data-count")
     line.click()

@@ -122,12 +122,7 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
     expect(page.get_by_role("button", name="Skriv")).to_have_count(0)
     for kind, title in (("möte", "Byskolan"), ("kurs", "Tala")):
         page.get_by_role("button", name=f"Bjud in till {kind}").click()
-        field = page.get_by_role("dialog").locator("[name=about_id]").first
-        if field.evaluate("(field) => field.type") == "radio":
-            page.get_by_label(title).check()
-        else:
-            # Other tests' open activities and courses can make the choice a menu.
-            field.select_option(field.get_by_text(title).get_attribute("value"))
+        page.get_by_role("dialog").get_by_label(title).check()
         page.get_by_role("button", name="Bjud in 1 medlem").click()
         expect(page.get_by_role("dialog")).to_have_count(0)
         expect(page.get_by_text("når ingen med e-post. En person saknar")).to_be_visible()

@@ -338,9 +338,6 @@ def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
     page.goto("/me/calendar")
     courses = page.locator("section").filter(has=page.get_by_role("heading", name="Kurser"))
     expect(courses.get_by_role("listitem").first).to_be_visible()
-    # Other tests add sessions for the whole party.
-    for more in courses.get_by_role("button", name="Visa alla").all():
-        more.click()
     page.get_by_role("button", name=f"Anmäl mig: {title}").click()
     expect(courses.get_by_role("listitem").first).to_contain_text(
         re.compile(f"{title}.*Anmäld", re.DOTALL)

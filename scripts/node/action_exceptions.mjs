@@ -18,3 +18,15 @@ export const NO_ACTION = {
   "screens/volunteer/menu:": "Signing out and asking for a pairing code have no input, and can simply be done again.",
   "screens/volunteer/proposal:": "The phone's page has no `Form`. A retry has the same id, and says if the first stands.",
 };
+
+/** The whole paths that `lookUp` may call, although they don't end in `/search`, `/lookup` or `/preview`. */
+export const MAY_LOOK_UP = {
+  "/access/connections/{name}/webhook/test": "It sends a test event, and stores nothing.",
+  "/access/consultation-links/token": "It exchanges one token for another.",
+  "/campaign/uploads": "An upload is only kept for reading, and expires by itself.",
+  "/campaign/uploads/{upload_id}/parts": "As the upload.",
+  "/campaign/uploads/{upload_id}/table": "It reads the upload.",
+  "/mail/audience": "It counts the recipients.",
+  "/mail/mailings/test": "It mails only the sender, who asks for each copy.",
+  "/metrics/targets/{key}/{year}/{unit}/break-down": "With `preview`, it only calculates.",
+};

@@ -3,7 +3,7 @@
  *
  *     node scripts/node/actions.mjs [TEXT ...]   the actions whose names contain one of the texts, or all
  *     node scripts/node/actions.mjs --json       the same for tests/web/actions
- *     node scripts/node/actions.mjs --check      the faults, for scripts/check-web
+ *     node scripts/node/actions.mjs --check      the faults, and status 1 if there are any
  *
  * An action is a form's `save` or `change`, the callback of `runMutation` or `confirmAndMutate`, or an `undo`, if it can
  * write. Its name is its file, the functions around it, and its kind: "screens/me/report:openReport:save". A shared form
@@ -12,7 +12,7 @@
 
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { MAY_WRITE_TWICE, NO_ACTION } from "./action_exceptions.mjs";
+import { MAY_LOOK_UP, MAY_WRITE_TWICE, NO_ACTION } from "./action_exceptions.mjs";
 import { Calls, isFunction, ts, visit } from "./calls.mjs";
 
 const { values: options, positionals: texts } = parseArgs({
@@ -27,6 +27,8 @@ const PLAIN_SENDERS = { send: 0, request: 0, requestAsPerson: 0, sendAsPhoneAtOn
 /** The functions that run a button's action, with the index of that action. */
 const BUTTONS = { runMutation: 0, confirmAndMutate: 1 };
 const LOOPING_METHOD = /^(map|flatMap|forEach|reduce)$/;
+/** A route with such a name only reads, so `lookUp` may call it. */
+const READING_PATH = /\/(search|lookup|preview)$/;
 
 const fileNames = ts.sys.readDirectory(WEB, [".js"], ["lib", "**/texts/**"]);
 const program = ts.createProgram(fileNames, { allowJs: true, noLib: true, types: [], target: ts.ScriptTarget.Latest });
@@ -60,18 +62,23 @@ function coreNameOf(call) {
   return declaration && isCore(declaration) ? declaration.name?.getText() : undefined;
 }
 
+/** Returns the paths that an expression can give, with `{}` for what is not known. */
+function pathsOf(expression, scope) {
+  const paths = calls.valuesOf(expression, scope).flatMap(({ node }) => {
+    if (ts.isStringLiteralLike(node)) return node.text;
+    if (!ts.isTemplateExpression(node)) return [];
+    return node.head.text + node.templateSpans.map((span) => `{}${span.literal.text}`).join("");
+  });
+  return paths.length ? paths : ["/{}"];
+}
+
 /** Returns the routes to which a call writes, as in "POST /campaign/campaigns". It has several if its path is a choice. */
 function routesOf(call, scope) {
   const name = coreNameOf(call);
   const index = PLAIN_SENDERS[name] ?? 0;
   const isPlainWrite = Object.hasOwn(PLAIN_SENDERS, name) && call.arguments.length > index + 1;
   if (!(Object.hasOwn(METHODS, name) || isPlainWrite)) return [];
-  const paths = calls.valuesOf(call.arguments[index], scope).flatMap(({ node }) => {
-    if (ts.isStringLiteralLike(node)) return node.text;
-    if (!ts.isTemplateExpression(node)) return [];
-    return node.head.text + node.templateSpans.map((span) => `{}${span.literal.text}`).join("");
-  });
-  return (paths.length ? paths : ["/{}"]).map((route) => `${METHODS[name] ?? "POST"} ${route}`);
+  return pathsOf(call.arguments[index], scope).map((route) => `${METHODS[name] ?? "POST"} ${route}`);
 }
 
 // A count says how many writes each service can get, as in { campaign: 1, mail: 1 }.
@@ -96,6 +103,8 @@ class Walk {
   /** The `undo` properties that the action passes, each with its scope. */
   undos = new Map();
   #stack = [];
+  /** The functions on the stack that have called themselves, which counts as a loop. */
+  #recursive = new Set();
 
   /** Counts the writes of calling `expression`. */
   countCall(expression, scope, args = []) {
@@ -104,11 +113,12 @@ class Walk {
   }
 
   #countFunction({ node, scope }, args, callerScope) {
+    if (this.#stack.includes(node)) this.#recursive.add(node);
     if (!node.body || this.#stack.includes(node)) return {};
     this.#stack.push(node);
     const count = this.#count(node.body, new Map(scope).set(node, { args, scope: callerScope }));
     this.#stack.pop();
-    return count;
+    return this.#recursive.delete(node) ? repeated(count) : count;
   }
 
   #count(node, scope) {
@@ -224,7 +234,7 @@ function findActions() {
 }
 
 function* findFaults(actions) {
-  const unused = new Set([...Object.keys(MAY_WRITE_TWICE), ...Object.keys(NO_ACTION)]);
+  const unused = new Set([MAY_WRITE_TWICE, NO_ACTION, MAY_LOOK_UP].flatMap(Object.keys));
   const isExcepted = (exceptions, name) => {
     const start = Object.keys(exceptions).find((candidate) => name.startsWith(candidate));
     unused.delete(start);
@@ -238,15 +248,24 @@ function* findFaults(actions) {
     }
   }
   const reached = new Set(actions.flatMap(({ walk }) => [...walk.writeCalls]));
-  const strays = [];
+  const allCalls = [];
   for (const file of files.filter((candidate) => !isCore(candidate))) {
     visit(file, (node) => {
-      if (ts.isCallExpression(node) && !reached.has(node) && routesOf(node, new Map()).length) strays.push(node);
+      if (ts.isCallExpression(node)) allCalls.push(node);
     });
   }
+  const strays = allCalls.filter((call) => !reached.has(call) && routesOf(call, new Map()).length);
   for (const call of strays.filter((stray) => !isExcepted(NO_ACTION, placeOf(stray)))) {
     const remedy = "call it from a form or from runMutation, or use lookUp if it only reads";
     yield `${positionOf(call)}: ${routesOf(call, new Map())} in ${placeOf(call)} belongs to no action; ${remedy}`;
+  }
+  for (const call of allCalls.filter((candidate) => coreNameOf(candidate) === "lookUp")) {
+    for (const route of pathsOf(call.arguments[0], new Map())) {
+      unused.delete(route);
+      if (READING_PATH.test(route) || Object.hasOwn(MAY_LOOK_UP, route)) continue;
+      const remedy = "send it with post, or give its reason in MAY_LOOK_UP if it stores nothing";
+      yield `${positionOf(call)}: lookUp calls ${route}, which may write; ${remedy}`;
+    }
   }
   for (const name of unused) yield `scripts/node/action_exceptions.mjs: nothing needs the exception ${name}`;
 }
@@ -256,7 +275,10 @@ const listed = actions
   .filter(({ name }) => !texts.length || texts.some((text) => name.includes(text)))
   .map(({ name, kind, walk, owner }) => ({ name, kind, owner: owner?.name ?? null, routes: [...walk.routes] }));
 if (options.check) {
-  for (const fault of findFaults(actions)) console.log(fault);
+  for (const fault of findFaults(actions)) {
+    console.log(fault);
+    process.exitCode = 1;
+  }
 } else if (options.json) {
   console.log(JSON.stringify(listed));
 } else {

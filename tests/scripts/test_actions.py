@@ -21,7 +21,9 @@ ALLOWED = {
     "two_services": 'runMutation(async () => { await add(); await post("/mail/b", {}); });',
     "either": 'runMutation(() => (window.a ? add() : post("/campaign/b", {})));',
     "early_return": "runMutation(() => { if (window.a) return add(); return add(); });",
-    "read_first": 'runMutation(async () => { await lookUp("/campaign/b", {}); await add(); });',
+    "read_first": 'runMutation(() => lookUp("/campaign/b/search", {}).then(add));',
+    "listed_read": 'lookUp("/mail/audience", {});',
+    "recursive_read": "const find = (n) => n && find(n - 1); runMutation(() => add(find(3)));",
 }
 REFUSED = {
     "two_writes": 'runMutation(async () => { await add(); await post("/campaign/b", {}); });',
@@ -30,6 +32,11 @@ REFUSED = {
     "form": "openForm({ fields() {}, async save() { await add(); await add(); } });",
     "undo": "runMutation(async () => { await add(); return { undo: () => add().then(add) }; });",
     "no_action": "window.onclick = add;",
+    "recursion": "const send = (n) => add().then(() => n && send(n - 1)); runMutation(send);",
+    "mutual_recursion": "const a = () => b(); const b = () => add().then(a); runMutation(a);",
+    "second_by_look_up": 'runMutation(() => add().then(() => lookUp("/campaign/a", {})));',
+    "only_by_look_up": 'runMutation(() => lookUp("/campaign/a", {}));',
+    "unknown_look_up": "lookUp(window.path, {});",
 }
 
 
@@ -41,7 +48,9 @@ def test_a_second_write_to_a_service_and_a_write_outside_any_action_are_refused(
     subprocess.run([PROJECT / "scripts/servers-install", "node"], check=True)
 
     command = ["node", PROJECT / "scripts/node/actions.mjs", "--check", "--web", tmp_path]
-    faults = subprocess.check_output(command, text=True).splitlines()
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
 
+    assert result.returncode == 1
+    faults = result.stdout.splitlines()
     files = {fault.split(":")[0] for fault in faults if fault.startswith("web/")}
     assert files == {f"web/screens/{name}.js" for name in REFUSED}

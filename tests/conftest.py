@@ -45,6 +45,8 @@ structlog.configure(
     [structlog.dev.ConsoleRenderer(exception_formatter=structlog.dev.plain_traceback)]
 )
 
+BOTH_MODES = ["embedded", pytest.param("real", marks=pytest.mark.extended)]
+
 
 @pytest.fixture(scope="session")
 def broker() -> Iterator[RabbitServer]:
@@ -165,9 +167,12 @@ def real(
         yield system
 
 
-@pytest.fixture(params=["embedded", "real"])
+@pytest.fixture(params=BOTH_MODES)
 def system(request: pytest.FixtureRequest) -> System:
-    """Run the test in both modes. Use `embedded` if the modes cannot differ."""
+    """Run the test in both modes, the real one as an extended test.
+
+    Use `embedded` if the modes cannot differ.
+    """
     chosen: System = request.getfixturevalue(request.param)
     return chosen
 

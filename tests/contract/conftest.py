@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 
 from infra.config import SERVICES
-from tests.conftest import System
+from tests.conftest import BOTH_MODES, System
 from tests.contract.api import Api
 from tests.contract.seeded_data import SeededData
 from tests.contract.stored import Stored
 from tests.support.process import eventually
 
-IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect=True)
-"""Marks a test whose result can differ on PostgreSQL."""
+IN_BOTH_MODES = pytest.mark.parametrize("system", BOTH_MODES, indirect=True)
+"""Marks a test whose result can differ on PostgreSQL. That mode is extended."""
 
 Unchanged = Callable[[], AbstractContextManager[None]]
 

@@ -233,7 +233,6 @@ def test_request_can_be_replayed_only_with_same_body(
     assert without_progress(api.send(op, path, body)) == without_progress(first)
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("service", SERVICES)
 def test_repeating_idempotent_request_changes_nothing(
     seeded: SeededData, api: Api, service: str, unchanged: Unchanged

@@ -134,6 +134,7 @@ def test_every_route_has_valid_sample_request(api: Api) -> None:
     assert named == set(IN_PATHS), "IN_PATHS has a value for each name in an address, and no other."
 
 
+@pytest.mark.extended
 @ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_body_field_rejects_invalid_values(
@@ -159,6 +160,7 @@ def test_every_body_field_rejects_invalid_values(
     assert sent > min(50, 9 * len(bodies))
 
 
+@pytest.mark.extended
 @ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_query_parameter_rejects_invalid_values(
@@ -181,6 +183,7 @@ def test_every_query_parameter_rejects_invalid_values(
     assert routes
 
 
+@pytest.mark.extended
 @ON_POSTGRESQL
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_path_parameter_rejects_invalid_values(

@@ -12,6 +12,8 @@ from tests.contract.api import Api
 from tests.contract.seeded_data import SeededData
 from tests.support.own_installation import embedded
 
+pytestmark = pytest.mark.extended
+
 __all__ = ["embedded"]
 
 LISTS = {
@@ -90,7 +92,6 @@ def seeded(embedded: System) -> Iterator[SeededData]:
         yield SeededData(api)
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("service", ["training", "campaign", "membership"])
 def test_every_write_announces_exactly_what_it_changes(
     seeded: SeededData, api: Api, service: str

@@ -12,6 +12,8 @@ import yaml
 from tests.samtal.promql import unknown_names
 from tests.support.process import PROJECT
 
+pytestmark = pytest.mark.extended
+
 PROMETHEUS = PROJECT / "infra/deploy/prometheus"
 DASHBOARDS = sorted((PROJECT / "infra/deploy/grafana/dashboards").glob("*.json"))
 

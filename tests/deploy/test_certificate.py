@@ -18,7 +18,7 @@ from tests.servers.pebble import Pebble, pebble, self_signed
 from tests.support.gateway import gateway
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.servers("nginx", "openssl", "pebble")
+pytestmark = [pytest.mark.servers("nginx", "openssl", "pebble"), pytest.mark.extended]
 
 
 @pytest.fixture(autouse=True)

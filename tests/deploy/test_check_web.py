@@ -13,7 +13,7 @@ import pytest
 from infra.core.error_codes import ERROR_CODES
 from tests.support.process import PROJECT
 
-pytestmark = pytest.mark.servers("node")
+pytestmark = [pytest.mark.servers("node"), pytest.mark.extended]
 
 SWEDISH = """export default {
   "a.count": { one: "{count} person", other: "{count} personer" },

@@ -15,7 +15,7 @@ from tests.fixed_clock import MACHINE_CLOCK
 from tests.support import process
 from tests.support.process import PROJECT, TIMEOUT_SECONDS, ServiceProcess, eventually
 
-pytestmark = pytest.mark.servers("curl")
+pytestmark = [pytest.mark.servers("curl"), pytest.mark.extended]
 
 README = (PROJECT / "README.md").read_text("utf-8")
 

@@ -23,7 +23,7 @@ from tests.servers.process import folder_for
 from tests.support import fork_server
 from tests.support.process import ServiceProcess, eventually
 
-pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
+pytestmark = [pytest.mark.servers("postgresql", "rabbitmq"), pytest.mark.extended]
 
 VHOST = "restore"
 PUBLISHERS = ("membership", "campaign")

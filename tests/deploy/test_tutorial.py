@@ -16,6 +16,8 @@ from tests.servers import free_ports
 from tests.support.process import PROJECT, environment, eventually
 from tests.support.ticker import running
 
+pytestmark = pytest.mark.extended
+
 # Matches a command block and its optional expected output, where `…` is a wildcard.
 STEP = re.compile(r"```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
 TUTORIAL = (PROJECT / "docs" / "tutorial.md").read_text("utf-8")

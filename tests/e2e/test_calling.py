@@ -15,7 +15,7 @@ from tests.servers import RabbitServer
 from tests.support.calling_guide import examples
 from tests.support.ticker import check_ticker, read_settings, request_token
 
-pytestmark = pytest.mark.servers("curl")
+pytestmark = [pytest.mark.servers("curl"), pytest.mark.extended]
 
 
 def output_of(command: list[str], folder: Path, env: dict[str, str]) -> str:

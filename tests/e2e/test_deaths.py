@@ -10,6 +10,8 @@ from tests.chaos.proxy import Withheld, withheld
 from tests.e2e.shared_platform import Platform
 from tests.support.process import ServiceProcess, eventually
 
+pytestmark = pytest.mark.extended
+
 HEADERS = ({"nameko.call_id_stack": 5}, {"nameko.call_id_stack": ["x"] * 5000}, {"x-death": "?"})
 
 

@@ -23,7 +23,7 @@ from tests.support.databases import clone_all_databases
 from tests.support.process import PROJECT, ServiceProcess, eventually
 from tests.support.ticker import read_settings
 
-pytestmark = pytest.mark.servers("node", "rabbitmq")
+pytestmark = [pytest.mark.servers("node", "rabbitmq"), pytest.mark.extended]
 
 EVENTS = "campaign.conversation_logged,campaign.conversation_voided"
 KEYS = ("conversation_logged", "conversation_voided")

@@ -18,7 +18,7 @@ from tests.support import fork_server
 from tests.support.example_counts import examples
 from tests.support.process import ServiceProcess, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.slow
 
 KILLS = 10
 SEED = 20_261_123

@@ -5,6 +5,7 @@ from contextlib import closing
 
 import pika
 import psycopg2
+import pytest
 
 from infra.transport.rabbitmq.topology import queues
 from tests.chaos.proxy import Withheld, withheld
@@ -14,6 +15,7 @@ from tests.support.process import eventually
 FAILS = "the commit fails"
 
 
+@pytest.mark.extended
 def test_event_is_not_lost_when_handler_raises(platform: Platform, count_before: int) -> None:
     dead_letters_before = platform.dead_letter_count()
     add_failing_trigger(platform, "BEFORE INSERT ON day_counter", "TRIGGER", "")
@@ -27,6 +29,7 @@ def test_event_is_not_lost_when_handler_raises(platform: Platform, count_before:
     platform.assert_count(count_before + 4)
 
 
+@pytest.mark.extended
 def test_event_is_not_lost_when_commit_fails(platform: Platform, count_before: int) -> None:
     dead_letters_before = platform.dead_letter_count()
     deferred = "DEFERRABLE INITIALLY DEFERRED"
@@ -67,6 +70,7 @@ CONTENT_TYPES = (
 )
 
 
+@pytest.mark.extended
 def test_valid_event_is_counted_regardless_of_content_type(
     platform: Platform, count_before: int
 ) -> None:
@@ -88,6 +92,7 @@ def test_event_is_counted_even_if_published_before_queue_exists(
     platform.assert_count(count_before + 7)
 
 
+@pytest.mark.extended
 def test_event_is_counted_once_when_broker_confirmation_is_lost(
     platform: Platform, count_before: int
 ) -> None:
@@ -102,6 +107,7 @@ def test_event_is_counted_once_when_broker_confirmation_is_lost(
     platform.assert_count(count_before + 11)
 
 
+@pytest.mark.extended
 def test_service_does_not_ack_messages_of_another_service(
     platform: Platform, count_before: int
 ) -> None:
@@ -119,6 +125,7 @@ def test_service_does_not_ack_messages_of_another_service(
     platform.assert_count(count_before + 8)
 
 
+@pytest.mark.extended
 def test_no_event_is_lost_when_active_queue_is_deleted(
     platform: Platform, count_before: int
 ) -> None:
@@ -128,6 +135,7 @@ def test_no_event_is_lost_when_active_queue_is_deleted(
     platform.assert_count(count_before + 10)
 
 
+@pytest.mark.extended
 def test_queue_left_unbound_by_another_replica_is_bound(
     platform: Platform, count_before: int
 ) -> None:

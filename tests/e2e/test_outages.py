@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 from uuid import uuid4
 
+import pytest
 import requests
 
 from tests.e2e import scripted
@@ -11,6 +12,8 @@ from tests.e2e.shared_platform import Platform
 from tests.e2e.stuck_request import blocked_request
 from tests.servers import free_ports
 from tests.support.process import eventually
+
+pytestmark = pytest.mark.extended
 
 REQUESTS = 60
 

@@ -1,7 +1,11 @@
 """With RabbitMQ and PostgreSQL, every event is counted once despite common failures."""
 
+import pytest
+
 from tests.e2e.shared_platform import Platform
 from tests.support.process import eventually
+
+pytestmark = pytest.mark.extended
 
 
 def test_reports_sent_while_broker_is_down_are_counted_promptly(

@@ -128,6 +128,7 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
         thread.join()
 
 
+@pytest.mark.extended
 def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     load(real, 1)
     register_members(real, 5)
@@ -170,7 +171,7 @@ def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
     assert values == sorted(values), "the number never goes back"
 
 
-@pytest.fixture(params=["embedded", "real"])
+@pytest.fixture(params=["embedded", pytest.param("real", marks=pytest.mark.extended)])
 def mortal(
     request: pytest.FixtureRequest, tmp_path: Path
 ) -> Iterator[tuple[System, ServiceProcess, dict[str, int]]]:

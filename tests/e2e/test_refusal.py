@@ -20,6 +20,8 @@ from tests.support import fork_server, process
 from tests.support.databases import clone_all_databases
 from tests.support.process import ServiceProcess, eventually
 
+pytestmark = pytest.mark.extended
+
 QUEUE = "metrics.subscription"
 QUORUM = {"x-queue-type": "quorum"}
 

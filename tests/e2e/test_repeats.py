@@ -4,9 +4,12 @@ import json
 from contextlib import closing
 
 import pika
+import pytest
 
 from tests.e2e.shared_platform import Platform
 from tests.support.process import eventually
+
+pytestmark = pytest.mark.extended
 
 QUEUE = "metrics.subscription"
 

@@ -12,6 +12,8 @@ from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
+import pytest
+
 from infra.config import SERVICES
 from infra.localisation import clock
 from tests.e2e.shared_platform import Platform
@@ -136,6 +138,7 @@ def check_calls_to_and_from_mail(platform: Platform) -> None:
     assert mail_log.read_bytes().count(b"call_failed") == failures
 
 
+@pytest.mark.extended
 def test_one_newer_service_works_beside_five_older_ones(platform: Platform, tmp_path: Path) -> None:
     """Mail is the newer service, since it calls all the others, and both other callers call it."""
     write_next_release(tmp_path)

@@ -25,7 +25,7 @@ from tests.support import fork_server, process
 from tests.support.databases import clone_all_databases, copy_empty_file
 from tests.support.process import ServiceProcess, eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
 CALLER = "00f067aa0ba902b7"

@@ -10,7 +10,7 @@ import pytest
 
 from tests.servers import wait_until
 
-pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
+pytestmark = [pytest.mark.servers("postgresql", "rabbitmq"), pytest.mark.extended]
 
 
 # This script starts the servers and then waits, so that the test can kill it.

@@ -12,6 +12,8 @@ import yaml
 
 from tests.support.process import PROJECT
 
+pytestmark = pytest.mark.extended
+
 FILES = {
     "pytest.ini": "[pytest]\ntestpaths = tests\naddopts = -p tests.support.kinds -p xdist.plugin",
     "tests/web/test_page.py": "def test_page(): pass",
@@ -27,7 +29,6 @@ def test_route(embedded): pass
 import pytest
 pytestmark = pytest.mark.servers("bash")
 def test_race(): pass
-@pytest.mark.extended
 def test_long_race(): pass
 """,
     "tests/containers/test_compose.py": "def test_compose(): pass",

@@ -10,6 +10,8 @@ import pytest
 
 from tests.support.process import PROJECT
 
+pytestmark = pytest.mark.extended
+
 # Shell functions stand in for the programs. The script stops when it would create the environment.
 PYTHON = """
 {name}() {{

@@ -14,6 +14,8 @@ from samtal.backup.take import FILE_NAME
 from tests.containers.stack import GIT, Stack
 from tests.support.process import PROJECT
 
+pytestmark = pytest.mark.extended
+
 COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\n"
 MIGRATION = "services/mail/migrations/versions/0002_shift.py"
 # Shell functions, since the temporary folder may forbid programs. Docker fails at a command that

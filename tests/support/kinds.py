@@ -42,47 +42,6 @@ PROGRAMS = {
 STARTS_SAMTAL = {"campaign", "client", "embedded", "mail", "membership"}
 """The fixtures that start services. They make a test slow, unless it is marked `quick`."""
 
-REQUIRED_ON_RABBITMQ = (
-    "tests/attacks/",
-    "tests/chaos/",
-    "tests/e2e/test_bad_night.py",
-    "tests/e2e/test_frameworks.py",
-    "tests/e2e/test_independent_core.py",
-    "tests/e2e/test_on_call.py",
-    "tests/e2e/test_permissions.py",
-    "tests/e2e/test_services_alone.py",
-    "tests/e2e/test_smoke.py",
-    "tests/e2e/test_three_events.py",
-    "tests/infra/events/",
-    "tests/infra/transport/rabbitmq/test_deliveries.py",
-    "tests/samtal/backup/formats/test_formats.py::test_restore_on_postgresql[2]",
-)
-"""The tests with RabbitMQ that every change must pass. The others are `extended`."""
-
-EXTENDED_FILES = (
-    "tests/deploy/test_alerts.py",
-    "tests/deploy/test_certificate.py",
-    "tests/deploy/test_check_web.py",
-    "tests/deploy/test_readme.py",
-    "tests/deploy/test_tutorial.py",
-    "tests/e2e/test_traces.py",
-    "tests/samtal/doctor/test_database.py",
-    "tests/samtal/doctor/test_mail.py",
-    "tests/samtal/monitoring/test_verify.py",
-    "tests/samtal/monitoring/test_watch.py",
-    "tests/samtal/party/test_programme.py",
-    "tests/scripts/published/test_documents.py",
-    "tests/scripts/published/test_names.py",
-    "tests/scripts/test_kinds.py",
-    "tests/scripts/test_setup.py",
-    "tests/scripts/test_upgrade.py",
-    "tests/web/stories/test_irish_programme.py",
-)
-"""Expensive tests of installing, of operating, and of the project's own scripts.
-
-A test of privacy, of permissions or of restoring a backup never belongs here.
-"""
-
 MISSING = pytest.StashKey[dict[str, list[str]]]()
 """The ids of the selected tests that cannot run, each with the programs that it lacks."""
 
@@ -112,16 +71,6 @@ def kind_of(item: pytest.Item) -> str:
     if programs_of(item):
         kinds.add("servers")
     return max({*kinds, FOLDERS.get(folder_of(item), "quick")}, key=KINDS.index)
-
-
-def is_extended(item: pytest.Item) -> bool:
-    """Return whether `.ci/run` lacks the time for a test."""
-    if item.nodeid.startswith(EXTENDED_FILES):
-        return True
-    if folder_of(item) == "web":
-        is_marked = item.get_closest_marker("story") or item.get_closest_marker("required")
-        return not (is_marked or "webkit" in programs_of(item))
-    return "rabbitmq" in programs_of(item) and not item.nodeid.startswith(REQUIRED_ON_RABBITMQ)
 
 
 def chosen_kinds(config: pytest.Config) -> list[str]:
@@ -174,8 +123,6 @@ def pytest_collection_modifyitems(
     chosen = chosen_kinds(config)
     for item, kind in kinds.items():
         item.add_marker(kind)
-        if is_extended(item):
-            item.add_marker("extended")
     selected = {item for item in items if kinds[item] in chosen}
     for path in named_paths(config):
         named = {item for item in items if item.path.is_relative_to(path)}

@@ -43,6 +43,8 @@ LINK = "https://meet.example/rum"
 PEOPLE = [UUID(int=number) for number in range(1, 6)]
 COUNTERS = {"version", "seat_changes"}
 IDS = {"id", "series_id", "activity_id", "digest"}
+REPLAY_SEEDS = (32, 36)
+"""The first seeds that fail if an undo only restores what is unchanged, and replays no edit."""
 
 
 class Run:
@@ -184,7 +186,7 @@ def compare(
     return None
 
 
-@pytest.mark.parametrize("seed", range(examples(240)))
+@pytest.mark.parametrize("seed", sorted({*range(examples(240)), *REPLAY_SEEDS}))
 def test_undone_edit_leaves_no_trace(service: CampaignService, seed: int) -> None:
     random = Random(seed)
     work = partial(choose_work, random, seed)

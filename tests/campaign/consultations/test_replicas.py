@@ -18,7 +18,7 @@ from tests.support import fork_server, process
 from tests.support.answer_links import database_of
 from tests.support.databases import clone_all_databases
 
-pytestmark = pytest.mark.servers("rabbitmq")
+pytestmark = [pytest.mark.servers("rabbitmq"), pytest.mark.extended]
 
 VOTERS = [UUID(int=number) for number in range(1, 101)]
 

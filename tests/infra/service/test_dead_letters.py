@@ -94,7 +94,7 @@ def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Poi
     )
 
 
-@pytest.fixture(params=["own", pytest.param("shared", id="real")])
+@pytest.fixture(params=["own", pytest.param("shared", id="real", marks=pytest.mark.extended)])
 def poisoned(request: pytest.FixtureRequest) -> Iterator[PoisonedSystem]:
     """Runs the test in each mode, and discards all dead letters afterwards."""
     result: PoisonedSystem = request.getfixturevalue(request.param)
@@ -218,6 +218,7 @@ def test_each_service_sees_only_its_own_dead_letters(
         assert response.json() == {"discarded": 0, "kept": 0}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("poisoned", [pytest.param("shared", id="real")], indirect=True)
 def test_binary_body_is_shown_as_base64(poisoned: PoisonedSystem, broker: RabbitServer) -> None:
     body = b"\x00\xff\xfe no event"

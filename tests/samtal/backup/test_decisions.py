@@ -12,7 +12,7 @@ from tests.samtal.backup.installation import BRANCH, YEAR, Installation, get
 from tests.servers import PostgresServer
 from tests.support.process import eventually
 
-pytestmark = [pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.timeout(600), pytest.mark.extended]
 
 
 def change(system: System, method: str, path: str, body: object) -> None:

@@ -137,6 +137,7 @@ def test_embedded_backup_under_load_restores_everything(
     assert b"a key for tests alone" not in contents
 
 
+@pytest.mark.extended
 def test_embedded_backup_moves_to_postgresql(
     real_installation: Installation, tmp_path: Path
 ) -> None:
@@ -154,6 +155,7 @@ def test_embedded_backup_moves_to_postgresql(
         check_counters(real_installation, system, members, 2)
 
 
+@pytest.mark.extended
 def test_backup_without_the_broker_has_the_databases(
     real_installation: Installation, tmp_path: Path
 ) -> None:
@@ -194,6 +196,7 @@ def receive(uri: str, event_id: str) -> dict[str, Any]:
     return event
 
 
+@pytest.mark.extended
 def test_real_backup_under_load_restores_everything(
     real_installation: Installation,
     broker: RabbitServer,

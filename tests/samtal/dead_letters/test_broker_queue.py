@@ -17,7 +17,7 @@ from tests.servers import RabbitServer, free_ports
 from tests.support import poison
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 VHOST = "dead_lettered"
 QUEUE = "training.subscription"
 DEAD = f"{QUEUE}.dead"

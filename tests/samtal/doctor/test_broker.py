@@ -22,7 +22,7 @@ from tests.support import fork_server
 from tests.support.databases import clone_all_databases
 from tests.support.process import ServiceProcess, eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 VHOST = "doctor"
 QUEUE = "metrics.subscription"
 DEAD = f"{QUEUE}.dead"

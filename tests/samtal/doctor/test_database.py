@@ -21,6 +21,8 @@ from tests.servers import PostgresServer
 from tests.support.databases import clone_all_databases
 from tests.support.process import ServiceProcess, eventually
 
+pytestmark = pytest.mark.extended
+
 NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
 
 

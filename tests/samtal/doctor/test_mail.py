@@ -15,6 +15,8 @@ from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.process import ServiceProcess, eventually
 
+pytestmark = pytest.mark.extended
+
 
 def mail_lines(running: ServiceProcess) -> dict[str, str]:
     """Return the doctor's lines by their word after `mail`."""

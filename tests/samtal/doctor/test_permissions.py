@@ -15,7 +15,7 @@ from samtal.doctor import broker as doctor
 from tests.servers import RabbitServer
 from tests.support.process import DATA_KEY, TOKEN_KEY
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 VHOST = "drifting"
 RIGHT = {f"{service} permissions": "correct" for service in SERVICES}
 HELP = (

@@ -40,7 +40,7 @@ from tests.support.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.support.rpc import stock_proxy
 from tests.support.ticker import read_settings, request_token
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 LOGGED = "campaign.conversation_logged"
 PLANNED = "campaign.activity_planned"
 HELD = "campaign.activity_held"

@@ -146,6 +146,7 @@ def replicated(
         yield installation, system
 
 
+@pytest.mark.extended
 def test_two_replicas_send_each_event_once_in_order(
     replicated: tuple[Installation, System], site: Site
 ) -> None:

@@ -23,6 +23,8 @@ from tests.support.databases import copy_empty_file
 from tests.support.people import fake_person
 from tests.support.process import SHARED, ServiceProcess
 
+pytestmark = pytest.mark.extended
+
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2025-03-03", "count": 3}
 
 

@@ -24,6 +24,8 @@ from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support.process import eventually
 
+pytestmark = pytest.mark.extended
+
 OPERATOR = "drift@party.example"
 STOPPED = Finding(False, "database", "PostgreSQL is not running. Start it", "database")
 FULL = Finding(False, "nightly backup", "The disk is full", "backup")

@@ -14,7 +14,7 @@ from tests.support import fork_server, process
 from tests.support.process import eventually
 from tests.support.programmes import copy_programme, edit
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 
 def refused(arguments: list[str], home: Path, programme: Path | str, **env: str) -> str:

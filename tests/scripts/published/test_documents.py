@@ -17,6 +17,8 @@ from scripts.published.corrections import CORRECTED_BY
 from tests.samtal import in_process
 from tests.support.process import PROJECT
 
+pytestmark = pytest.mark.extended
+
 SCHEMA = "docs/events/training.course_completed.v1.json"
 OBSOLETE = "docs/events/training.former_name.v1.json"
 

@@ -9,7 +9,7 @@ import pytest
 from scripts.published import formats
 from tests.samtal import in_process
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 
 @pytest.fixture

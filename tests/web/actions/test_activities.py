@@ -53,6 +53,7 @@ def held_url(embedded, ended_url, member_id):
     return ended_url
 
 
+@pytest.mark.extended
 @pytest.mark.action(FORM + "planActivity:save")
 @pytest.mark.parametrize("every", ["", "week"], ids=["once", "series"])
 def test_new_activity(trial, page, every):
@@ -73,6 +74,7 @@ def test_new_activity(trial, page, every):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(FORM + "changeActivity:change")
 @pytest.mark.parametrize("dates", ["Bara det här", "Det här och de följande"], ids=["one", "later"])
 def test_changed_activity(trial, page, series_url, dates):
@@ -84,6 +86,7 @@ def test_changed_activity(trial, page, series_url, dates):
     trial(series_url, fill, "Spara", lambda: field(page, "Plats").fill("Aulan"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "outcomes:cancelActivity:save")
 @pytest.mark.parametrize("dates", ["Bara det här", "Det här och de följande"], ids=["one", "later"])
 def test_cancellation(trial, page, embedded, series_url, member_id, dates):
@@ -103,18 +106,19 @@ def test_cancellation(trial, page, embedded, series_url, member_id, dates):
     )
 
 
-@pytest.mark.required
 @pytest.mark.action(CALENDAR + "outcomes:restoreActivity:button")
 def test_restoration(trial, embedded, url):
     call(embedded, f"{url}/cancel", {"reason": "weather"})
     trial(url, None, "Återställ mötet")
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "activity:renderHeadingButtons:save")
 def test_takedown(trial, page, url):
     trial(url, lambda: choose_more(page, "Ta ner"), "Ta ner", no_edit="It has no fields.")
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "picture:showPicture:change")
 def test_new_picture(trial, page, url):
     description = field(page, "Beskriv bilden")
@@ -128,12 +132,14 @@ def test_new_picture(trial, page, url):
     trial(url, fill, "Spara", lambda: description.fill("En full aula"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "picture:showPicture:button")
 def test_removed_picture(trial, page, embedded, url):
     call(embedded, f"{url}/picture", {"alt": "Aulan", "image": b64encode(PICTURE).decode()}, "PUT")
     trial(url, lambda: press(page, "Ta bort bilden"), "Ta bort bilden")
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "invite:openInvitationForm:save")
 def test_invitation(trial, page, url, member_id):
     def edit():
@@ -142,6 +148,7 @@ def test_invitation(trial, page, url, member_id):
     trial(url, lambda: press(page, "Bjud in"), "Skicka inbjudan", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "signups:add:button")
 def test_signup(trial, page, url, member_id):
     def fill():
@@ -151,12 +158,14 @@ def test_signup(trial, page, url, member_id):
     trial(url, fill, page.get_by_role("dialog").get_by_role("button", name="Li Sund"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "signups:cancel:button")
 def test_cancelled_signup(trial, page, embedded, url, member_id):
     call(embedded, f"{url}/signups", {"member_id": member_id})
     trial(url, lambda: press_action(page, "Avanmäl"), "Avanmäl")
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "attendance:reportAttendance:change")
 def test_attendance(trial, page, ended_url):
     def edit():
@@ -165,6 +174,7 @@ def test_attendance(trial, page, ended_url):
     trial(ended_url, lambda: press(page, "Vilka kom?"), "Spara", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "attendance:reportAttendance:change")
 def test_corrected_attendance(trial, page, held_url):
     def fill():
@@ -174,11 +184,13 @@ def test_corrected_attendance(trial, page, held_url):
     trial(held_url, fill, "Spara", lambda: field(page, "Gäster").fill("5"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "outcomes:removeReport:button")
 def test_removed_report(trial, page, held_url):
     trial(held_url, lambda: choose_more(page, "Ta bort rapporten"), "Ta bort rapporten")
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "outcomes:evaluateActivity:change")
 def test_evaluation(trial, page, held_url):
     def fill():
@@ -188,6 +200,7 @@ def test_evaluation(trial, page, held_url):
     trial(held_url, fill, "Spara", lambda: page.get_by_label("Det här fungerade").fill("Fikat."))
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "activity_cards:renderProposalsCard:save")
 def test_proposal_from_a_meeting(trial, page, ended_url):
     def fill():
@@ -198,6 +211,7 @@ def test_proposal_from_a_meeting(trial, page, ended_url):
     trial(ended_url, fill, "Skicka förslaget", lambda: field(page, "Förslag").fill("Fler böcker."))
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "calendar:openSubscription:button")
 def test_new_calendar_address(trial, page):
     trial(
@@ -208,6 +222,7 @@ def test_new_calendar_address(trial, page):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(CALENDAR + "calendar:revoke:button")
 def test_revoked_calendar_address(trial, page, embedded):
     call(embedded, f"/units/{BRANCH}/calendar", {})

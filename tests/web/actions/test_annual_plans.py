@@ -8,6 +8,8 @@ from tests.web.controls import field, press, press_action
 from tests.web.menus import choose_more
 from tests.web.steps.activities import call, just_ended
 
+pytestmark = pytest.mark.extended
+
 TEMPLATES = "screens/calendar/templates/"
 PLANS = "screens/calendar/annual_plans/"
 DISTRICT = "skane"

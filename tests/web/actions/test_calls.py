@@ -12,6 +12,8 @@ from tests.web.controls import click, field, press_last
 from tests.web.menus import choose_more
 from tests.web.steps.members import add_interest, add_member, add_prospect, create
 
+pytestmark = pytest.mark.extended
+
 REMOVE = "features/calls/history:listHistory.onRemove"
 TODAY = str(today())
 CALL_FORM = "features/calls/call_form:createCallForm:save"

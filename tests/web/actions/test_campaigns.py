@@ -8,6 +8,8 @@ from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press_action
 from tests.web.menus import choose_more
 
+pytestmark = pytest.mark.extended
+
 UNIT = "1280"
 SCREENS = "screens/campaign/"
 

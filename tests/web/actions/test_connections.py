@@ -11,6 +11,8 @@ from tests.web.actions.harness.user import User
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field
 
+pytestmark = pytest.mark.extended
+
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""
 

@@ -57,6 +57,7 @@ def choose_beside_turnout(page, label):
     choose_more(page.locator(".heading:has(.turnout)"), label)
 
 
+@pytest.mark.extended
 @pytest.mark.action(ASKING)
 @pytest.mark.parametrize(
     ("kind", "button"),
@@ -78,6 +79,7 @@ def test_new_consultation(trial, page, embedded, kind, button):
     trial("/consultations", fill, button, edit, history=history)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:openStatementForm:save")
 def test_new_statement(trial, page, draft):
     def fill():
@@ -90,6 +92,7 @@ def test_new_statement(trial, page, draft):
     trial(draft, fill, "Lägg till", edit, again=fill)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:reword:change")
 def test_reworded_statement(trial, page, draft):
     def fill():
@@ -99,11 +102,13 @@ def test_reworded_statement(trial, page, draft):
     trial(draft, fill, "Spara", lambda: field(page, "Påstående").fill("Öppet på kvällar."))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:takeOut:button")
 def test_removed_statement(trial, draft):
     trial(draft, None, "Ta bort: Fler bussar.")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:changeQuestion:change")
 def test_changed_question(trial, page, draft):
     def fill():
@@ -113,11 +118,13 @@ def test_changed_question(trial, page, draft):
     trial(draft, fill, "Spara", lambda: field(page, "Fråga").fill("Vad brådskar?"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:discard:button")
 def test_discarded_draft(trial, page, draft):
     trial(draft, lambda: choose_more(page, "Kasta utkastet"), "Kasta utkastet")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:openForAnswers:save")
 def test_opened_draft(trial, page, draft):
     def edit():
@@ -126,17 +133,20 @@ def test_opened_draft(trial, page, draft):
     trial(draft, lambda: press(page, "Öppna rådslaget"), "Öppna rådslaget", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{DRAFT}:proposalRow.include:button")
 def test_proposal_included_from_the_draft(trial, embedded, draft):
     create(embedded, "campaign", "/door-proposals", {"unit": "1280", "text": "Fler bänkar."})
     trial(draft, None, "Ta med")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{OPEN}:mailInvitation:button")
 def test_later_invitation(trial, page, consultation):
     trial(consultation, lambda: press(page, "Mejla frågan"), "Mejla frågan")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{OPEN}:openWithdrawForm:save")
 def test_withdrawal(trial, page, consultation):
     def fill():
@@ -146,6 +156,7 @@ def test_withdrawal(trial, page, consultation):
     trial(consultation, fill, "Dra tillbaka", lambda: page.get_by_label("Skäl").fill("Fel fråga."))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{OPEN}:openExtendForm:save")
 def test_extension(trial, page, consultation):
     def edit():
@@ -154,11 +165,13 @@ def test_extension(trial, page, consultation):
     trial(consultation, lambda: choose_beside_turnout(page, "Förläng"), "Förläng", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{OPEN}:closeEarly:button")
 def test_early_close(trial, page, consultation):
     trial(consultation, lambda: choose_beside_turnout(page, "Avsluta nu"), "Avsluta nu")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{OPEN}:openBoardAnswerForm:save")
 def test_board_answer(trial, page, embedded, consultation):
     create(embedded, "campaign", f"{consultation}/close", {})
@@ -170,6 +183,7 @@ def test_board_answer(trial, page, embedded, consultation):
     trial(consultation, fill, "Skicka svaret", lambda: field(page, "Ert svar").fill("Vi väntar."))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{OPEN}:renderConsultationTakedownButton:save")
 def test_takedown(trial, page, consultation):
     def fill():
@@ -179,13 +193,13 @@ def test_takedown(trial, page, consultation):
     trial(consultation, fill, "Ta ner", lambda: field(page, "Allt").check())
 
 
-@pytest.mark.required
 @pytest.mark.action("screens/public/answer/consultation:createConsultationView:button")
 def test_answer_by_link(trial, page, embedded):
     url = answer_path(Respondent(embedded))
     trial(url, lambda: press(page, "B"), "Skicka svaret", or_says="Det första svaret")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/me/questions:answeringOf:button")
 def test_own_ballot(trial, page, embedded):
     sign_in(page, embedded, "member")
@@ -200,6 +214,7 @@ def test_own_ballot(trial, page, embedded):
     trial(url, fill, "Skicka mina svar", or_says="Det första svaret")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/consultations/panel:plan:save")
 def test_new_wave(trial, page, embedded):
     sign_in(page, embedded, unit="SE")
@@ -211,6 +226,7 @@ def test_new_wave(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/consultations/wave:drawSample:save")
 def test_sample(trial, page, wave):
     trial(
@@ -222,12 +238,14 @@ def test_sample(trial, page, wave):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/consultations/wave:closeWave:button")
 def test_closed_wave(trial, page, wave):
     url = f"/consultations/panel/{wave}"
     trial(url, lambda: choose_more(page, "Avsluta omgången"), "Avsluta omgången")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/public/answer/panel:createPanelView:save")
 def test_panel_answer(trial, page, embedded):
     member = sign_in(page, embedded, "member")

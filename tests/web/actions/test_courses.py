@@ -55,6 +55,7 @@ def ended_url(embedded, member_ids):
     return f"/courses/sessions/{session_id}"
 
 
+@pytest.mark.extended
 @pytest.mark.action(TRAINING + "catalogue:openCreateDialog:save", undo=False)
 def test_new_course(trial, page, embedded):
     sign_in(page, embedded, "study_organiser")
@@ -66,6 +67,7 @@ def test_new_course(trial, page, embedded):
     trial("/courses/catalogue", fill, "Spara", field(page, "Samtal vid dörren").check)
 
 
+@pytest.mark.extended
 @pytest.mark.action(TRAINING + "catalogue:openEditDialog:change")
 def test_changed_course(trial, page, embedded, session_id):
     sign_in(page, embedded, "study_organiser")
@@ -81,6 +83,7 @@ def test_changed_course(trial, page, embedded, session_id):
     trial("/courses/catalogue", fill, "Spara", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "session_form:planSession:save")
 def test_new_session(trial, page, embedded):
     sign_in(page, embedded, "study_organiser")
@@ -109,6 +112,7 @@ def test_changed_session(trial, page, embedded, session_id):
     trial(f"/courses/sessions/{session_id}", fill, "Spara", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "cancellation:cancelSession:save")
 def test_cancelled_session(trial, page, url):
     def fill():
@@ -134,21 +138,25 @@ def try_offer(trial, page, system, way, submit):
     trial("/courses", fill, submit, edit, no_again=no_again, new_lines=new_lines)
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "offers:openOfferDialog:save")
 def test_spoken_offers(trial, page, embedded, member_ids):
     try_offer(trial, page, embedded, "Erbjudna muntligt", "Spara för 2 medlemmar")
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "offers:openOfferDialog:save", undo=False)
 def test_invitations(trial, page, embedded, member_ids):
     try_offer(trial, page, embedded, "Bjud in", "Bjud in 2 medlemmar")
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "offers:openOfferDialog:save", undo=False)
 def test_enrolments(trial, page, embedded, member_ids):
     try_offer(trial, page, embedded, "Anmäl", "Anmäl 2 medlemmar")
 
 
+@pytest.mark.extended
 @pytest.mark.action(TRAINING + "participants:addParticipant:button")
 def test_added_participant(trial, page, url):
     def fill():
@@ -158,11 +166,13 @@ def test_added_participant(trial, page, url):
     trial(url, fill, page.get_by_role("dialog").get_by_role("button", name="Bo Sund"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(TRAINING + "participants:askToWithdraw:button")
 def test_withdrawn_participant(trial, page, url):
     trial(url, lambda: press_action(page, "Avanmäl"), "Avanmäl")
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "completions:completionForm:save")
 def test_report(trial, page, ended_url):
     absentee = field(page, "Bo Sund")
@@ -174,16 +184,19 @@ def test_report(trial, page, ended_url):
     trial(ended_url, lambda: press(page, "Bocka av"), "Spara", absentee.uncheck, again=again)
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "completions:renderOtherOutcomeButtons:button")
 def test_nobody_completed(trial, page, ended_url):
     trial(ended_url, lambda: press(page, "Bocka av"), "Ingen gick kursen")
 
 
+@pytest.mark.extended
 @pytest.mark.action(TRAINING + "participants:renderRowButtons:button2")
 def test_completion(trial, ended_url):
     trial(ended_url, None, "Markera som klar: Alva Sund")
 
 
+@pytest.mark.extended
 @pytest.mark.action(COURSES + "completions:completionForm:save")
 def test_report_that_frees_a_later_seat(trial, page, embedded, member_ids, session_id):
     path = f"/sessions/{session_id}"
@@ -203,6 +216,7 @@ def test_report_that_frees_a_later_seat(trial, page, embedded, member_ids, sessi
     trial(f"/courses/sessions/{held['id']}", fill, "Spara", no_edit=no_edit, no_again=no_edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(TRAINING + "participants:renderRowButtons:button")
 def test_voided_completion(trial, embedded, member_ids, ended_url):
     completion = {"member_id": member_ids[0], "completed_on": str(today() - timedelta(days=1))}
@@ -210,12 +224,14 @@ def test_voided_completion(trial, embedded, member_ids, ended_url):
     trial(ended_url, None, "Ta bort markeringen")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/me/courses:enrol:button")
 def test_own_enrolment(trial, page, embedded, session_id):
     sign_in(page, embedded, "member")
     trial("/me/calendar", None, f"Anmäl mig: {TITLE}")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/me/courses:askToWithdraw:button")
 def test_own_withdrawal(trial, page, embedded, session_id):
     member = sign_in(page, embedded, "member")

@@ -8,7 +8,7 @@ import pytest
 
 from tests.web.actions.harness.listing import has_undo, list_actions
 
-pytestmark = [pytest.mark.required, pytest.mark.servers("node")]
+pytestmark = pytest.mark.servers("node")
 
 
 def action_marks() -> Iterator[pytest.Mark]:

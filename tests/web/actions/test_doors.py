@@ -51,6 +51,7 @@ def add_district(system):
     ok(system.call("PUT", "campaign", "/election-districts", body))
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "area_form:createArea:save")
 def test_new_area(trial, page):
     def fill():
@@ -65,6 +66,7 @@ def test_new_area(trial, page):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "area_form:changeArea:change")
 def test_change_area(trial, page, embedded):
     def fill():
@@ -78,11 +80,13 @@ def test_change_area(trial, page, embedded):
     trial(f"/doors/areas/{add_area(embedded)}", fill, "Spara området", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "area:deleteArea:button")
 def test_delete_area(trial, page, embedded):
     trial(f"/doors/areas/{add_area(embedded)}", lambda: choose_more(page, "Ta bort"), "Ta bort")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "status:takeBack:button")
 def test_take_back_area(trial, page, embedded):
     (assignment,) = start_canvass(embedded, phones=1)
@@ -90,6 +94,7 @@ def test_take_back_area(trial, page, embedded):
     trial(url, lambda: press_action(page, "Ta tillbaka"), "Ta tillbaka")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "status:reopen:button")
 def test_reopen_area(trial, page, embedded):
     (assignment,) = start_canvass(embedded, phones=1)
@@ -98,13 +103,13 @@ def test_reopen_area(trial, page, embedded):
     trial(f"/doors{path}", lambda: press_action(page, "Dela ut igen"), "Dela ut igen")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "status:beginRound:button")
 def test_next_round(trial, page, embedded):
     label = "Börja nästa omgång"
     trial(f"/doors/areas/{add_area(embedded)}", lambda: press_action(page, label), label)
 
 
-@pytest.mark.required
 @pytest.mark.action(SCREENS + "import/addresses:openAddressForm:save")
 def test_addresses_divide_an_area(trial, page, embedded):
     def fill():
@@ -118,6 +123,7 @@ def test_addresses_divide_an_area(trial, page, embedded):
     trial(url, fill, "Skapa områden", edit, no_again="The area has its addresses.")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "import/addresses:openAddressForm:save")
 def test_addresses_from_a_file_with_chosen_columns(trial, page):
     def fill():
@@ -136,6 +142,7 @@ def test_addresses_from_a_file_with_chosen_columns(trial, page):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "import/addresses:openAddressForm:save")
 def test_addresses_that_overlap_an_earlier_list(trial, page, embedded):
     add_area(embedded)
@@ -154,12 +161,14 @@ def test_addresses_that_overlap_an_earlier_list(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "districts/district:openDistrict:button")
 def test_areas_from_a_district(trial, page, embedded):
     add_district(embedded)
     trial("/doors/districts", lambda: click(page, "Öppna: Öarna"), "Gör ett område utan adresser")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "districts/forms:openBordersForm:change")
 def test_borders(trial, page):
     def choose(name):
@@ -172,6 +181,7 @@ def test_borders(trial, page):
     trial("/doors/districts", fill, "Läs in", lambda: choose("Skogsbyn"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "districts/forms:openResultsForm:change")
 def test_election_results(trial, page, embedded):
     add_district(embedded)
@@ -186,6 +196,7 @@ def test_election_results(trial, page, embedded):
     trial("/doors/districts", fill, "Läs in", lambda: field(page, "Vilket val?").fill("Omvalet"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "canvass:Canvass.start:save")
 @pytest.mark.parametrize("has_campaign", [False, True])
 def test_start_canvass(trial, page, embedded, has_campaign):
@@ -213,12 +224,14 @@ def test_start_canvass(trial, page, embedded, has_campaign):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "canvass:Canvass.end:button")
 def test_end_canvass(trial, page, embedded):
     start_canvass(embedded, phones=2)
     trial("/doors", lambda: click(page, "Avsluta dörrknackningen"), "Avsluta dörrknackningen")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "withdraw:openWithdrawForm:save")
 @pytest.mark.parametrize("is_whole_link", [False, True])
 def test_withdraw_phone(trial, page, embedded, is_whole_link):
@@ -232,6 +245,7 @@ def test_withdraw_phone(trial, page, embedded, is_whole_link):
     trial("/doors/phones", fill, "Bekräfta", lambda: field(page, "Frigör områdena").uncheck())
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "results/day:voidReports:button")
 def test_void_reports_of_a_day(trial, page, embedded):
     (phone,) = start_canvass(embedded, phones=1)
@@ -240,6 +254,7 @@ def test_void_reports_of_a_day(trial, page, embedded):
     trial("/doors/day", lambda: press_action(page, "Stryk rapporterna"), "Stryk rapporterna")
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "results/day:voidReports:button")
 def test_void_reports_of_one_canvass(trial, page, embedded):
     (phone,) = start_canvass(embedded, phones=1)

@@ -7,8 +7,6 @@ from tests.web.controls import click, field
 from tests.web.menus import choose_more
 from tests.web.steps.members import add_member
 
-pytestmark = pytest.mark.required
-
 
 @pytest.mark.action("features/calls/call_form:createCallForm:save")
 def test_call_with_a_task(trial, page, embedded):

@@ -8,6 +8,8 @@ from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press
 from tests.web.steps.members import add_member, create
 
+pytestmark = pytest.mark.extended
+
 YEAR = today().year
 FEES = "screens/members/fees/"
 IMPORT = "screens/members/import/"

@@ -26,6 +26,7 @@ def test_targets(trial, page, embedded):
     trial("/goals/targets", lambda: target.fill("500"), "Spara", edit, history=HISTORY)
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "targets/baselines:editBaseline:change")
 def test_baseline(trial, page, embedded):
     sign_in(page, embedded, unit="SE")
@@ -40,6 +41,7 @@ def test_baseline(trial, page, embedded):
     trial(url, fill, "Spara", lambda: baseline.fill("60"), history=HISTORY, new_lines=NEW_LINES)
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "targets/breakdown:BreakdownEditor:change")
 def test_breakdown(trial, page, embedded):
     path = f"/targets/members_recruited/{YEAR}/blekinge"
@@ -60,6 +62,7 @@ def test_breakdown(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(SCREENS + "annual_report/page:printReport:button")
 def test_print_annual_report(trial, page, embedded):
     report = {"unit": "1280", "arena": "phone", "held_on": f"{YEAR - 1}-06-01", "count": 3}
@@ -74,6 +77,7 @@ def test_skip_step(trial, page, embedded):
     trial("/", None, "Hoppa över: Ange en kontaktadress")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/overview/first_day:skipLastStep:button")
 def test_skip_last_step_of_first_day(trial, page, embedded):
     signed_in(embedded, "chair", "1781")

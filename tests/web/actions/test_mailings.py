@@ -73,11 +73,13 @@ def test_mailing(trial, page, embedded):
     trial("/mailings/new", fill, send, edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/mailings/mailing:cancelScheduled:button")
 def test_cancelled_mailing(trial, page, scheduled):
     trial(scheduled, lambda: press(page, "Avbryt utskicket"), "Avbryt utskicket")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/mailings/mailing:stopSending:button")
 def test_stopped_mailing(trial, page, scheduled):
     # A mailing that had started would be finished before the page has loaded.
@@ -88,11 +90,13 @@ def test_stopped_mailing(trial, page, scheduled):
     trial(scheduled, lambda: press(page, "Stoppa utskicket"), "Stoppa utskicket")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/mailings/mailing:renderTakedown:save")
 def test_takedown(trial, page, scheduled):
     trial(scheduled, lambda: choose_more(page, "Ta ner"), "Ta ner", no_edit="It has no fields.")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/mailings/missed:resend:button")
 def test_resending(trial, page, embedded):
     chair = sign_in(page, embedded)
@@ -105,6 +109,7 @@ def test_resending(trial, page, embedded):
     trial(url, lambda: press(page, "Skicka igen"), "Skicka igen", or_says="Ingen mer går att nå")
 
 
+@pytest.mark.extended
 @pytest.mark.action("features/mail/fee_reminder:openReminder:save")
 def test_fee_reminder(trial, page, embedded):
     year = today().year
@@ -120,22 +125,26 @@ def test_fee_reminder(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{UNSUBSCRIBE}:renderContent:button")
 def test_unsubscribing(trial, unsubscribe_link):
     trial(unsubscribe_link, None, "Stäng av utskick")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{UNSUBSCRIBE}:renderContent:button2")
 def test_preference_by_link(trial, page, unsubscribe_link):
     trial(unsubscribe_link, None, page.get_by_label("Ring mig inte"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{LINKS}/subscription:createSubscriptionView.confirm:button")
 def test_subscription(trial, embedded):
     show_interest(embedded, wants_mail=True)
     trial(f"/mot-oss/1280#m={subscription_token_sent_to(embedded, EMAIL)}", None, "Ja, mejla mig")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{UNSUBSCRIBE}:renderWithdrawal.withdraw:button")
 def test_withdrawn_consent(trial, embedded):
     show_interest(embedded, wants_mail=True)
@@ -146,11 +155,13 @@ def test_withdrawn_consent(trial, embedded):
     trial(mailed_path(embedded, EMAIL, "/avregistrera#k="), None, "Radera mina uppgifter")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{LINKS}/removal:createRemovalView.remove:button")
 def test_removed_interest(trial, embedded):
     trial(f"/mot-oss/1280#w={show_interest(embedded)}", None, "Ta bort mina uppgifter")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{LINKS}/withdrawal:createWithdrawalView.withdraw:button")
 def test_withdrawn_guest(trial, embedded):
     activity_id = plan_activity(embedded, "1280", "Bussarna")
@@ -159,6 +170,7 @@ def test_withdrawn_guest(trial, embedded):
     trial(mailed_path(embedded, EMAIL, "/mot-oss/1280#s="), None, "Avanmäl mig")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{LINKS}/signature:ownSignature.withdraw:button")
 def test_withdrawn_signature(trial, page, embedded):
     petition = {"unit": "1280", "title": "Bussen", "text": "Den behövs.", "recipient": "regionen"}

@@ -65,6 +65,7 @@ def prospect(page, embedded):
     return f"/prospects/{add_prospect(embedded, '1280', 'Pia Prov', email='pia@example.se')}"
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/members/new_member:registerMember:save")
 def test_new_member(trial, page, embedded):
     sign_in(page, embedded, "registrar")
@@ -78,7 +79,6 @@ def test_new_member(trial, page, embedded):
     trial("/members", fill, "Lägg till medlemmen", edit, history=history)
 
 
-@pytest.mark.required
 @pytest.mark.action(f"{PERSON}details:openDetailsForm:change")
 def test_details(trial, page, member):
     def fill():
@@ -101,6 +101,7 @@ def save_and_confirm(page):
         press(page, "Ändra uppgifterna")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}details:openDetailsForm:change", undo=False)
 def test_new_email_address(trial, page, member):
     def fill():
@@ -111,6 +112,7 @@ def test_new_email_address(trial, page, member):
     trial(member, fill, save, no_edit="The case of the other details edits this form.")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}details:openDetailsForm:change", undo=False)
 def test_another_union(trial, page, embedded):
     sign_in(page, embedded)
@@ -125,6 +127,7 @@ def test_another_union(trial, page, embedded):
     trial(url, fill, save, no_edit="The case of the other details edits this form.")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}membership:openMoveForm:save")
 def test_move(trial, page, member):
     def fill():
@@ -134,6 +137,7 @@ def test_move(trial, page, member):
     trial(member, fill, "Flytta", lambda: field(page, "Flyttdag").fill(YESTERDAY))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}membership:openDepartureForm:save")
 def test_departure(trial, page, member):
     def fill():
@@ -143,11 +147,13 @@ def test_departure(trial, page, member):
     trial(member, fill, "Avsluta medlemskapet", lambda: field(page, "Utträdesdag").fill(YESTERDAY))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}membership:restoreMembership:button")
 def test_restoring(trial, page, former_member):
     trial(former_member, lambda: press(page, "Ta tillbaka avslutet"), "Ta tillbaka avslutet")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}membership:openRejoinForm:save")
 def test_rejoining(trial, page, former_member):
     fill = partial(choose_more_option, page, "Registrera återinträde")
@@ -155,6 +161,7 @@ def test_rejoining(trial, page, former_member):
     trial(former_member, fill, "Registrera återinträde", edit)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}membership:openCorrectionForm:change")
 def test_correction(trial, page, member):
     def fill():
@@ -170,11 +177,13 @@ def test_correction(trial, page, member):
     trial(member, fill, "Spara", edit, history=history)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}membership:confirmMember:button")
 def test_confirming(trial, page, unconfirmed):
     trial(unconfirmed, lambda: press(page, "Bekräfta medlemmen"), "Bekräfta medlemmen")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/members/fees/payments:openFeeForm:change")
 def test_payment_that_confirms(trial, page, unconfirmed):
     def fill():
@@ -184,6 +193,7 @@ def test_payment_that_confirms(trial, page, unconfirmed):
     trial("/fees", fill, "Spara", no_edit="The case of an ordinary payment edits this form.")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}opt_out:recordOptOut:save")
 def test_opt_out(trial, page, member):
     def fill():
@@ -198,12 +208,14 @@ def test_opt_out(trial, page, member):
     trial(member, fill, "Notera nej till kontakt", edit, repeated=repeated)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}page:memberScreen.renderUsualPage:button")
 def test_members_bounce(trial, page, embedded, member):
     flag_address(embedded, member.removeprefix("/members/"))
     trial(member, lambda: press(page, "Skicka mejl igen"), "Skicka mejl igen")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}actions:pseudonymise:button")
 def test_pseudonymising(trial, page, member):
     def check():
@@ -214,6 +226,7 @@ def test_pseudonymising(trial, page, member):
     trial(member, fill, "Ta ut ur Samtal", check=check)
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}actions:eraseAndLeavePage:button")
 @pytest.mark.parametrize("person", ["former_member", "prospect"])
 def test_erasing(trial, page, request, person):
@@ -221,6 +234,7 @@ def test_erasing(trial, page, request, person):
     trial(url, lambda: choose_more_option(page, "Radera personen"), "Radera för alltid")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}prospect_page:openDetailsForm:change")
 def test_prospects_details(trial, page, prospect):
     def fill():
@@ -230,6 +244,7 @@ def test_prospects_details(trial, page, prospect):
     trial(prospect, fill, "Spara", lambda: page.get_by_label("Telefon").fill("070-174 06 58"))
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}prospect_page:undoRefusal:button")
 def test_taking_back_a_refusal(trial, page, embedded, prospect):
     ask = {"asked_on": TODAY, "by": "1", "answer": "declined"}
@@ -237,17 +252,20 @@ def test_taking_back_a_refusal(trial, page, embedded, prospect):
     trial(prospect, lambda: press(page, "Ta tillbaka nejet"), "Ta tillbaka nejet")
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}prospect_page:prospectScreen.renderProspect:button")
 def test_prospects_bounce(trial, page, embedded, prospect):
     flag_address(embedded, prospect.removeprefix("/prospects/"))
     trial(prospect, lambda: press(page, "Skicka mejl igen"), "Skicka mejl igen")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/members/duplicates/compare:dismiss:button")
 def test_dismissing_a_pair(trial, page, duplicate):
     trial("/members/duplicates", None, page.get_by_role("button", name="Inte samma person"))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/members/duplicates/compare:compareAndMerge:save")
 def test_merge(trial, page, duplicate):
     edit = page.get_by_role("dialog").get_by_role("radio", checked=False).click
@@ -262,12 +280,14 @@ def test_merge(trial, page, duplicate):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(f"{PERSON}actions:unmerge:button")
 def test_separating(trial, page, embedded, member, duplicate):
     create(embedded, "membership", f"{duplicate}/merge", {"into": member.removeprefix("/members/")})
     trial(duplicate, lambda: press(page, "Dela upp igen"), "Dela upp igen")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/members/union_contacts:confirmAndSetConsent:button")
 def test_union_contact(trial, page, member):
     def fill():
@@ -277,6 +297,7 @@ def test_union_contact(trial, page, member):
     trial("/doors/union", fill, "Lägg till medlem")
 
 
+@pytest.mark.extended
 @pytest.mark.action("features/members/invite:invite:save")
 def test_invitation(trial, page, embedded):
     add_member(embedded, "1280", "Siv Ek", email=EMAIL)

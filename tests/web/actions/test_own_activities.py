@@ -11,6 +11,8 @@ from tests.web.controls import click, field, press, press_action
 from tests.web.menus import choose_more
 from tests.web.steps.activities import call, just_ended, plan_activity
 
+pytestmark = pytest.mark.extended
+
 ME = "screens/me/"
 LED = ME + "led_activity_page:"
 BRANCH = "1280"

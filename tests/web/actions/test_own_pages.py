@@ -12,6 +12,8 @@ from tests.web.conftest import add_authenticator, sign_in
 from tests.web.controls import field, press, press_action
 from tests.web.steps.members import create
 
+pytestmark = pytest.mark.extended
+
 DETAILS = "/me/details"
 ME = "screens/me"
 SIGN_OUT = {"POST /access/sign-out": "The first write has revoked the session already."}

@@ -16,6 +16,8 @@ from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press_action
 from tests.web.menus import choose_more
 
+pytestmark = pytest.mark.extended
+
 SCREENS = "screens/campaign/petitions/"
 
 

@@ -8,6 +8,8 @@ from tests.web.controls import field, press, press_action, row_with
 from tests.web.menus import choose_more
 from tests.web.steps.members import create
 
+pytestmark = pytest.mark.extended
+
 INBOX = "/consultations/proposals"
 OUTCOMES = "screens/consultations/proposals/outcomes"
 BUSES = "Fler bussar."

@@ -42,6 +42,7 @@ def test_appointment(trial, page, embedded):
     try_appointment(trial, page, "Kassör")
 
 
+@pytest.mark.extended
 @pytest.mark.action(APPOINT)
 def test_succession(trial, page, embedded):
     predecessor = Member(embedded, name="Ada Först")
@@ -51,6 +52,7 @@ def test_succession(trial, page, embedded):
     try_appointment(trial, page, "Medlemsansvarig", predecessor)
 
 
+@pytest.mark.extended
 @pytest.mark.action(INVITE)
 def test_new_invitation(trial, page, embedded):
     officer = signed_in(embedded, "treasurer", name="Ada Först")
@@ -64,6 +66,7 @@ def test_new_invitation(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(INVITE)
 def test_address_and_invitation(trial, page, embedded):
     Member(embedded, name="Ada Först", email=None).appoint("treasurer", "1280")
@@ -88,6 +91,7 @@ def test_address_and_invitation(trial, page, embedded):
     trial("/roles", fill, "Skicka inbjudan", edit, no_again=no_again, history=history)
 
 
+@pytest.mark.extended
 @pytest.mark.action(END_ROLE)
 def test_ending_a_role(trial, page, embedded):
     officer = signed_in(embedded, "treasurer", name="Ada Först")
@@ -100,6 +104,7 @@ def test_ending_a_role(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action(END_ROLE)
 def test_ending_ones_own_role(trial, page, embedded):
     chair = sign_in(page, embedded)
@@ -111,6 +116,7 @@ def test_ending_ones_own_role(trial, page, embedded):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/new_board:newBoard:save")
 def test_new_board(trial, page, embedded):
     Member(embedded, name="Ada Först").appoint("secretary", "1280")
@@ -140,21 +146,25 @@ def paused_mailings(page, embedded):
     embedded.run_jobs("mail.pause_messages")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/paused_mailings:createPausedMailingsCard:button")
 def test_confirming_all_paused_mailings(trial, page, paused_mailings):
     trial("/roles", lambda: press(page, "Bekräfta alla 2"), "Bekräfta")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/paused_mailings:rowOf:button")
 def test_confirming_a_paused_mailing(trial, page, paused_mailings):
     trial("/roles", lambda: click(page, "Bekräfta: Höstfest"), "Bekräfta")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/paused_mailings:rowOf:button2")
 def test_stopping_a_paused_mailing(trial, page, paused_mailings):
     trial("/roles", lambda: click(page, "Stoppa: Höstfest"), "Stoppa")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/contact:editContactAddress:change")
 def test_contact_address(trial, page, embedded):
     sign_in(page, embedded)
@@ -167,12 +177,14 @@ def test_contact_address(trial, page, embedded):
     trial("/roles", fill, "Spara", lambda: address.fill("styrelsen@example.org"))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/public_page:renderMembersCard:button")
 def test_showing_the_number_of_members(trial, page, embedded):
     sign_in(page, embedded)
     trial("/roles", None, page.get_by_role("button", name="medlemmar").last)
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/public_page:createPublicPageCards.renderPicture:change")
 def test_picture_of_a_unit(trial, page, embedded):
     sign_in(page, embedded)
@@ -185,6 +197,7 @@ def test_picture_of_a_unit(trial, page, embedded):
     trial("/roles", fill, "Spara", lambda: field(page, "Beskriv bilden").fill("En röd ros"))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/public_page:createPublicPageCards.renderPicture:button")
 def test_removing_the_picture_of_a_unit(trial, page, embedded):
     picture = {"alt": "En ros", "image": b64encode(PICTURE.read_bytes()).decode()}
@@ -193,6 +206,7 @@ def test_removing_the_picture_of_a_unit(trial, page, embedded):
     trial("/roles", lambda: click(page, "Ta bort bilden"), "Ta bort bilden")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("is_fulfilled", [False, True])
 @pytest.mark.action("screens/board/commitments:toggleFulfilment:button")
 def test_ticking_a_commitment(trial, page, embedded, is_fulfilled):
@@ -205,6 +219,7 @@ def test_ticking_a_commitment(trial, page, embedded, is_fulfilled):
     trial("/roles/commitments", None, page.get_by_role("button", name=name).first)
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/board/guides:changeGuide:change")
 def test_guide(trial, page, embedded):
     sign_in(page, embedded, unit="SE")

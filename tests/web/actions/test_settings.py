@@ -22,6 +22,7 @@ def typing(control, text):
     return lambda: control.fill(text)
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/brand:createBrandCards:change")
 def test_brand(trial, page):
     def fill():
@@ -31,19 +32,20 @@ def test_brand(trial, page):
     trial("/settings", fill, "Spara", lambda: click(page, "Ta bort logotypen"))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/joining:createJoiningCard:change")
 def test_joining_rule(trial, page):
     fill = typing(page.get_by_label("Vad kostar medlemskapet?"), "200 kr")
     trial("/settings?tab=joining", fill, "Spara", page.get_by_label("har godkänt").check)
 
 
-@pytest.mark.required
 @pytest.mark.action("screens/settings/harassment:createHarassmentSettingsCard:change")
 def test_harassment_text(trial, page):
     text = page.get_by_role("textbox", name="Vem man kan kontakta")
     trial("/settings?tab=harassment", typing(text, "Ring Bo."), "Spara", typing(text, "Ring Siv."))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/privacy:createPrivacyCard:change")
 def test_privacy_notice(trial, page):
     texts = page.get_by_role("textbox")
@@ -65,6 +67,7 @@ def test_privacy_notice(trial, page):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/privacy:createPrivacyCard.renderForm.askAndReset:button")
 def test_going_back_to_the_drafted_notice(trial, page, embedded):
     ok(embedded.call("PATCH", "membership", "/privacy-notice/source", {"texts": {"sv": NOTICE}}))
@@ -72,6 +75,7 @@ def test_going_back_to_the_drafted_notice(trial, page, embedded):
     trial("/settings?tab=privacy", ask, "Publicera versionen")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/introduction:createIntroductionSettingsCard:change")
 def test_introduction(trial, page):
     texts = page.get_by_role("textbox")
@@ -80,24 +84,28 @@ def test_introduction(trial, page):
     )
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/introduction:createIntroductionSettingsCard:button")
 def test_resetting_the_introduction(trial, embedded):
     ok(embedded.call("PATCH", "training", "/introduction", {"texts": {"sv": "Hej"}}))
     trial("/settings?tab=introduction", None, "Använd standardtexten")
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/templates:Editor:change")
 def test_mail_template(trial, page):
     subject = page.get_by_label("Ämne", exact=True)
     trial("/settings?tab=mail", typing(subject, "Hej"), "Spara texten", typing(subject, "Hallå"))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/templates:Editor.render.useDefault:button")
 def test_resetting_a_mail_template(trial, embedded):
     ok(embedded.call("PATCH", "mail", "/templates/welcome", {"subject": "Hej"}))
     trial("/settings?tab=mail", None, "Återställ standardtexten")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("kind", ["Ämnen", "Kunskaper"])
 @pytest.mark.action("screens/settings/words:addWord:save")
 def test_new_word(trial, page, kind):
@@ -108,6 +116,7 @@ def test_new_word(trial, page, kind):
     trial("/settings?tab=words", fill, "Lägg till", typing(field(page, "Ord"), "broar"))
 
 
+@pytest.mark.extended
 @pytest.mark.action("screens/settings/words:chooseTopics:change")
 def test_retiring_topics(trial, page):
     topics = page.get_by_role("dialog").get_by_role("checkbox")

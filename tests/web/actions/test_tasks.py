@@ -10,6 +10,8 @@ from tests.web.menus import choose_more
 from tests.web.steps.members import add_interest, create
 from tests.web.steps.roles import click_and_choose_member
 
+pytestmark = pytest.mark.extended
+
 TASK = {"unit": "1280", "title": "Koka kaffe"}
 
 

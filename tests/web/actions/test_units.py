@@ -9,6 +9,8 @@ from tests.web.controls import click, field, row_with
 from tests.web.menus import choose_more
 from tests.web.steps.members import create
 
+pytestmark = pytest.mark.extended
+
 ASSOCIATION_NAME = "Föreningens namn"
 
 

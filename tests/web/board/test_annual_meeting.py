@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -12,6 +13,8 @@ from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press, row_of
 from tests.web.steps.members import choose_search_result
+
+pytestmark = pytest.mark.extended
 
 
 def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:

@@ -1,5 +1,6 @@
 """The chair's log and a member's own page say in plain words who changed what."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation import clock
@@ -7,6 +8,8 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
+
+pytestmark = pytest.mark.extended
 
 
 def test_everyday_changes_are_shown_on_request(page: Page, embedded: System) -> None:

@@ -15,6 +15,8 @@ from tests.web.menus import choose_more
 from tests.web.steps.members import open_list
 from tests.web.steps.roles import click_and_choose_member
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.parametrize(
     ("role", "places"),

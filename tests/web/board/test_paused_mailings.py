@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation import clock
@@ -10,6 +11,8 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press, submit
+
+pytestmark = pytest.mark.extended
 
 
 def test_chair_confirms_an_expelled_chairs_mailings_together(page: Page, embedded: System) -> None:

@@ -1,5 +1,6 @@
 """A chair checks addresses, appoints, invites again, and clears up after an officer."""
 
+import pytest
 import requests
 from playwright.sync_api import Page, expect
 
@@ -11,6 +12,8 @@ from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.roles import OWN, choose_member
+
+pytestmark = pytest.mark.extended
 
 
 def change_address(chair: Member, member: Member, address: str) -> None:

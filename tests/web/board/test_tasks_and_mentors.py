@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -13,6 +14,8 @@ from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more, open_place, open_tab
 from tests.web.steps.members import add_interest
 from tests.web.steps.roles import click_and_choose_member
+
+pytestmark = pytest.mark.extended
 
 
 def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: System) -> None:

@@ -1,5 +1,6 @@
 """A district's chair supports its branches, and a branch's chair keeps its associations."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -7,6 +8,8 @@ from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import asked_about_input
 from tests.web.menus import choose_more
+
+pytestmark = pytest.mark.extended
 
 
 def join(system: System, unit: str, **personal: str) -> str:

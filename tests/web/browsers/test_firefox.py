@@ -15,6 +15,8 @@ from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.support.branches import unused_branch
 
+pytestmark = pytest.mark.extended
+
 UNIT = unused_branch()
 
 PAGES = (

@@ -12,6 +12,8 @@ from tests.support.branches import unused_branch
 from tests.web.conftest import new_page, sign_in
 from tests.web.steps.activities import call, plan_activity
 
+pytestmark = pytest.mark.extended
+
 COUNT_LINES = """(element) => {
   const text = [...element.childNodes].findLast((node) => node instanceof Text && node.data.trim());
   const range = new Range();

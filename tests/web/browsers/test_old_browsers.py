@@ -1,5 +1,6 @@
 """Browsers that lack newer features, imitated by taking the features away from Chromium."""
 
+import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.access.client import Member
@@ -8,6 +9,8 @@ from tests.support.secret_mail import code_sent_to
 from tests.web.conftest import new_page, sign_in, wait_until_loaded
 from tests.web.page_scripts import SAFARI_15
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "1280"
 MESSAGE = """() => {

@@ -31,6 +31,7 @@ def undo(page: Page) -> None:
     expect(page.locator(".toast")).to_contain_text("Ångrat")
 
 
+@pytest.mark.extended
 def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     page: Page, embedded: System
 ) -> None:
@@ -91,6 +92,7 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     assert call(embedded, path)["status"] == "planned"
 
 
+@pytest.mark.extended
 def test_remote_activity_needs_a_place_to_become_physical(page: Page, embedded: System) -> None:
     unit = unused_branch()
     path = create_activity(embedded, unit, "Träff", "2040-05-03")
@@ -150,6 +152,7 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
     save(page, "7 möten är ändrade")
 
 
+@pytest.mark.extended
 def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="gavleborg")
     page.goto("/activities?unit=2104")
@@ -221,12 +224,14 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     )
 
 
+@pytest.mark.extended
 def test_year_menu_shows_a_chosen_year_without_activities(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "chair", unused_branch())
     page.goto("/activities?list=held&year=2016")
     expect(page.get_by_label("År", exact=True)).to_have_value("2016")
 
 
+@pytest.mark.extended
 def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedded: System) -> None:
     unit = unused_branch()
     li, bo, ada = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo", "Ada"))
@@ -253,6 +258,7 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
     expect(page.get_by_text("Att rapportera hos er")).to_have_count(0)
 
 
+@pytest.mark.extended
 def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:
     unit = unused_branch()
     path = create_activity(embedded, unit, "Läger", "2040-03-17")
@@ -283,6 +289,7 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
     assert copy["capacity"] == 1
 
 
+@pytest.mark.extended
 def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: System) -> None:
     unit = unused_branch()
     path = create_activity(embedded, unit, "Kaffe i hamnen", "2040-01-10")
@@ -338,6 +345,7 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     assert stored() == ["planned", 0, 0, None]
 
 
+@pytest.mark.extended
 def test_open_attendance_dialog_keeps_a_newer_report(page: Page, embedded: System) -> None:
     unit = unused_branch()
     li, bo = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo"))
@@ -359,6 +367,7 @@ def test_open_attendance_dialog_keeps_a_newer_report(page: Page, embedded: Syste
     assert call(embedded, f"{path}/attendance")["member_ids"] == [bo]
 
 
+@pytest.mark.extended
 def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -> None:
     template = call(embedded, "/templates", {"unit": "2184", "title": "Bokbord"})
     path = f"/templates/{template['id']}"
@@ -387,6 +396,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     assert call(embedded, path)["shared_at"] is None
 
 
+@pytest.mark.extended
 def test_unchanged_built_in_title_follows_the_readers_language(
     browser: Browser, embedded: System
 ) -> None:
@@ -402,6 +412,7 @@ def test_unchanged_built_in_title_follows_the_readers_language(
     assert call(embedded, f"/templates/{template['id']}")["title"] == "Öva samtalet"
 
 
+@pytest.mark.extended
 def test_past_activities_are_found_by_year_and_organiser(page: Page, embedded: System) -> None:
     activities = (
         ("gavleborg", "Vårfest", 2024),
@@ -424,6 +435,7 @@ def test_past_activities_are_found_by_year_and_organiser(page: Page, embedded: S
     expect(titles).to_have_text(["Vårfest"])
 
 
+@pytest.mark.extended
 def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: System) -> None:
     create_activity(embedded, "2121", "Höstfest", f"{today().year + 1}-01-10")
     sign_in(page, embedded, unit="2121")
@@ -443,6 +455,7 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     assert page.request.get(address).status == 401
 
 
+@pytest.mark.extended
 def test_monthly_series_asks_for_the_week_and_shows_its_dates(page: Page, embedded: System) -> None:
     unit = unused_branch()
     sign_in(page, embedded, unit=unit)

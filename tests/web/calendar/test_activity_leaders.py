@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -10,6 +11,8 @@ from tests.conftest import System
 from tests.support.secret_mail import texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check_accessibility, new_page, sign_in
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2280"
 FAR_BRANCH = "2281"

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.localisation.clock import today
@@ -9,6 +10,8 @@ from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
+
+pytestmark = pytest.mark.extended
 
 DISTRICT = "jamtland"
 BRANCH = "2380"

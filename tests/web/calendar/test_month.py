@@ -1,5 +1,6 @@
 """The calendar's month, in a browser whose time zone is not the party's."""
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.conftest import System
@@ -8,6 +9,8 @@ from tests.web.conftest import DESK, PHONE, check_accessibility, sign_in, wait_u
 from tests.web.controls import field, press, save
 from tests.web.steps.activities import call, create_activity
 from tests.web.steps.members import create
+
+pytestmark = pytest.mark.extended
 
 MARCH = "/activities?month=2040-03"
 

@@ -112,6 +112,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     expect(page.get_by_role("main")).not_to_contain_text("i tid")
 
 
+@pytest.mark.extended
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:
     unit = unused_branch()
     name = "Linnéa Lindén"
@@ -154,6 +155,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
 
 
+@pytest.mark.extended
 def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) -> None:
     unit = unused_branch()
     name = "Nour <b>Ny</b>"
@@ -202,6 +204,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     assert figures(embedded, unit) == before
 
 
+@pytest.mark.extended
 def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: System) -> None:
     fee = {"joined_on": "2020-01-01", "source": "import", "paid_until": "2021-01-01"}
     for name in ("Alex Avgift", "Bo Avgift", "Cia Avgift"):
@@ -229,6 +232,7 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
 
 
+@pytest.mark.extended
 def test_party_gets_a_branchs_calls_only_on_request(page: Page, embedded: System) -> None:
     unit = unused_branch()
     name = "Nils Närmast"
@@ -243,6 +247,7 @@ def test_party_gets_a_branchs_calls_only_on_request(page: Page, embedded: System
         choose_list(page, "Alla att ringa")
 
 
+@pytest.mark.extended
 def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> None:
     unit = unused_branch()
     add_member(embedded, unit, "Alex Avgift", joined_on="2020-01-01", paid_until="2021-01-01")
@@ -262,6 +267,7 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
     expect(page.get_by_role("dialog", name="Nora Nykvist")).to_contain_text("Välkomstsamtal")
 
 
+@pytest.mark.extended
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:
     unit = unused_branch()
     names = ["Ada Sida", "Bo Sida", "Cia Sida", "Dan Sida"]
@@ -302,6 +308,7 @@ def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System
     expect(rows).to_have_text(names[:3])
 
 
+@pytest.mark.extended
 def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System) -> None:
     unit = unused_branch()
     about = {"joined_on": "2020-01-01", "paid_until": "2021-01-01", "email": "hemma@example.se"}
@@ -325,6 +332,7 @@ def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System
     check_accessibility(page)
 
 
+@pytest.mark.extended
 def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System) -> None:
     unit = unused_branch()
     for number in range(3):
@@ -352,6 +360,7 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
     expect(page.get_by_role("rowheader")).to_have_text(["Linnéa Lindén"])
 
 
+@pytest.mark.extended
 def test_selecting_all_as_spam_shows_every_selected_row(page: Page, embedded: System) -> None:
     unit = unused_branch()
     send_form(embedded, unit)
@@ -370,6 +379,7 @@ def test_selecting_all_as_spam_shows_every_selected_row(page: Page, embedded: Sy
     expect(page.get_by_role("rowheader")).to_have_count(51)
 
 
+@pytest.mark.extended
 def test_officers_browser_stores_nothing_about_a_member(
     playwright: Playwright, embedded: System, tmp_path: Path
 ) -> None:
@@ -394,6 +404,7 @@ def test_officers_browser_stores_nothing_about_a_member(
     assert set().union(*by_file.values()) == {control}, by_file
 
 
+@pytest.mark.extended
 def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> None:
     unit = unused_branch()
     send_form(embedded, unit, phone="+46846500400")
@@ -404,6 +415,7 @@ def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> No
     expect(page.locator("a[href^='sms:']")).to_have_count(0)
 
 
+@pytest.mark.extended
 def test_refused_joining_leaves_no_call_behind(page: Page, embedded: System) -> None:
     unit = unused_branch()
     name = "Linnéa Lindén"

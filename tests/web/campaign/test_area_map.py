@@ -16,6 +16,8 @@ from tests.web.campaign.tiles import tile_server
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import row_of
 
+pytestmark = pytest.mark.extended
+
 CORNERS = ".map .marker-icon:not(.marker-icon-middle, .cursor-marker)"
 CROSSING = '.map path[stroke="#b3261e"]'
 

@@ -1,5 +1,6 @@
 """An officer prepares areas, holds a canvass, and follows it up."""
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.conftest import System
@@ -8,6 +9,8 @@ from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more
 from tests.web.steps.doors import start_canvass, take_area
+
+pytestmark = pytest.mark.extended
 
 
 def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: System) -> None:

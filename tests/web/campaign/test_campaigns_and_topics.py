@@ -3,6 +3,7 @@
 from datetime import timedelta
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -14,6 +15,8 @@ from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import field, press, submit_form
 from tests.web.menus import choose_more
 from tests.web.steps.goal_board import conversations_on_board
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 REPORTING_BRANCH = unused_branch()

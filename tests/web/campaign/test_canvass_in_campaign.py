@@ -1,5 +1,6 @@
 """An officer holds a canvass for a campaign."""
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import ok
@@ -8,6 +9,8 @@ from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click, field, save
 from tests.web.menus import choose_more
+
+pytestmark = pytest.mark.extended
 
 START = "Starta dörrknackningen"
 END = "Avsluta dörrknackningen"

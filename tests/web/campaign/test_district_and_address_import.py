@@ -4,6 +4,7 @@ import math
 from pathlib import Path
 from typing import Any
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.domain.file_parts import MAX_FILE_BYTES
@@ -25,6 +26,8 @@ from tests.web.steps.doors import (
     start_canvass,
     workbook,
 )
+
+pytestmark = pytest.mark.extended
 
 
 def list_areas(system: System, unit: str) -> dict[str, Any]:

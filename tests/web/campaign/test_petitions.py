@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import ok
@@ -12,6 +13,8 @@ from tests.support.secret_mail import signature_link_sent_to, texts_sent_to
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.menus import choose_more
 from tests.web.steps.petitions import sign_petition, start_petition
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 DECISION = "https://example.org/beslut"

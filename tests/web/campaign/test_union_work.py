@@ -83,6 +83,7 @@ def test_union_leader_works_with_a_workplace_and_contacts(
     expect(page.locator("a[href='/plan']")).to_have_count(0)
 
 
+@pytest.mark.extended
 def test_registrar_lists_the_union_officials(page: Page, embedded: System) -> None:
     for name, is_official in {"Olga Ombud": True, "Mats Medlem": False}.items():
         union = {"organisation": "Kommunal", "official": is_official, "consent_at": CONSENT_AT}

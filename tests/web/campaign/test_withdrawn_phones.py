@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -14,6 +15,8 @@ from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.steps.doors import take_area
 from tests.web.steps.goal_board import conversations_on_board
+
+pytestmark = pytest.mark.extended
 
 UNIT = "0763"
 """Tingsryd, a branch that no other test uses."""

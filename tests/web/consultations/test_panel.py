@@ -9,6 +9,8 @@ from infra.localisation.clock import today
 from tests.conftest import System
 from tests.web.conftest import new_page, sign_in
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.parametrize("unit", ["SE", "skane"])
 def test_result_is_shown_only_when_all_answers_are_counted(

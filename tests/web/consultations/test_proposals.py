@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.localisation.clock import now, rfc3339
@@ -12,6 +13,8 @@ from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
 from tests.web.steps.goal_board import figures
 from tests.web.steps.member_voice import fill_in
+
+pytestmark = pytest.mark.extended
 
 DISTRICT = "dalarna"
 

@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.access.client import Member, ok
@@ -10,6 +11,8 @@ from tests.conftest import System
 from tests.support.answer_links import consultation_link_token
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.menus import choose_more
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2180"
 """Gävle, which no other test uses."""

@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 from typing import Any
 
+import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -15,6 +16,8 @@ from tests.web.controls import press_last
 from tests.web.menus import choose_more
 from tests.web.page_scripts import STORED
 from tests.web.steps.member_voice import answer_path
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "1401"
 """Härryda, which no other test uses."""

@@ -11,6 +11,8 @@ from tests.access.conftest import set_progress  # noqa: F401
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page
 
+pytestmark = pytest.mark.extended
+
 SetProgress = Callable[[float], None]
 
 

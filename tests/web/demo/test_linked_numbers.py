@@ -24,7 +24,7 @@ from tests.web.conftest import DESK, wait_until_loaded
 from tests.web.menus import list_screens
 from tests.web.round_trips import list_slow_taps
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800), pytest.mark.extended]
 
 ID = re.compile(r"\w{8}(-\w+){4}|(?<=/units/).+")
 FILTERS = ("list", "goal", "kind", "stage")

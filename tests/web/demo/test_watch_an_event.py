@@ -126,6 +126,7 @@ def execute(page: Page) -> Any:
     return sent.value.json()
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("service", "goal", "added"),
     [
@@ -149,6 +150,7 @@ def test_core_example_moves_the_counters_unedited(
     assert read_counters(embedded, goal) == [value + added for value in before]
 
 
+@pytest.mark.extended
 def test_metrics_example_reads_the_branch_in_the_servers_year(page: Page) -> None:
     new_year = datetime(today().year - 1, 1, 1, tzinfo=TIME_ZONE)
 
@@ -162,6 +164,7 @@ def test_metrics_example_reads_the_branch_in_the_servers_year(page: Page) -> Non
     assert board["year"] == new_year.year
 
 
+@pytest.mark.extended
 def test_reference_offers_no_feed_of_internal_events(page: Page) -> None:
     page.goto("/mail/docs")
     expect(page.get_by_text("it has no operation to try")).to_be_visible()
@@ -171,6 +174,7 @@ def test_reference_offers_no_feed_of_internal_events(page: Page) -> None:
     expect(page.locator(".opblock-tag")).to_have_text(["webhooks"])
 
 
+@pytest.mark.extended
 def test_reference_links_to_the_catalogue_and_asks_for_no_token(page: Page) -> None:
     page.goto("/membership/docs")
     events = page.get_by_role("link", name="Events", exact=True)
@@ -180,6 +184,7 @@ def test_reference_links_to_the_catalogue_and_asks_for_no_token(page: Page) -> N
     expect(page.locator(".info")).not_to_contain_text("To get a token")
 
 
+@pytest.mark.extended
 def test_quick_clicks_in_two_tabs_complete_the_course_for_other_members(
     page: Page, embedded: System
 ) -> None:
@@ -195,6 +200,7 @@ def test_quick_clicks_in_two_tabs_complete_the_course_for_other_members(
         expect_counters(tab, "courses_completed", before, 8)
 
 
+@pytest.mark.extended
 def test_page_opens_with_at_most_three_events_of_a_kind(page: Page, embedded: System) -> None:
     for _ in range(4):
         Member(embedded, DEMO_BRANCH)
@@ -203,6 +209,7 @@ def test_page_opens_with_at_most_three_events_of_a_kind(page: Page, embedded: Sy
     expect(page.locator(".latest li", has_text="member_joined")).to_have_count(3)
 
 
+@pytest.mark.extended
 def test_event_is_not_shown_as_counted_until_metrics_says_so(page: Page, embedded: System) -> None:
     before = read_counters(embedded, "conversations")
     old_lag = ok(embedded.call("GET", "metrics", "/freshness"))
@@ -224,6 +231,7 @@ def test_event_is_not_shown_as_counted_until_metrics_says_so(page: Page, embedde
     expect(status).to_contain_text("Seen on the goal board")
 
 
+@pytest.mark.extended
 def test_click_counts_once_despite_expired_token_and_lost_response(
     page: Page, embedded: System
 ) -> None:
@@ -247,6 +255,7 @@ def test_click_counts_once_despite_expired_token_and_lost_response(
     assert read_counters(embedded, "conversations") == [value + 1 for value in before]
 
 
+@pytest.mark.extended
 def test_request_after_midnight_has_the_new_date(page: Page) -> None:
     late = datetime.combine(today(), time.min, TIME_ZONE) - timedelta(minutes=5)
 

@@ -3,6 +3,7 @@
 from datetime import date
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -10,6 +11,8 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.annual_reports import print_on_a4
+
+pytestmark = pytest.mark.extended
 
 DISTRICT = "vasterbotten"
 BRANCH = "2409"

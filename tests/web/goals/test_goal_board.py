@@ -71,6 +71,7 @@ def test_two_taps_count_and_the_chair_aims_higher(page: Page, embedded: System) 
     expect(page.locator("[data-goal=courses_completed] .figure")).to_have_text("0 av 20")
 
 
+@pytest.mark.extended
 def test_board_says_what_is_met_and_names_the_margin_of_error_once(
     page: Page, embedded: System
 ) -> None:
@@ -90,6 +91,7 @@ def test_board_says_what_is_met_and_names_the_margin_of_error_once(
     page.unroute_all(behavior="ignoreErrors")
 
 
+@pytest.mark.extended
 def test_goal_of_a_new_counter_is_shown_under_its_chapter(page: Page, embedded: System) -> None:
     def change_counter(route: Route) -> None:
         scoreboard = route.fetch().json()
@@ -105,6 +107,7 @@ def test_goal_of_a_new_counter_is_shown_under_its_chapter(page: Page, embedded: 
     page.unroute_all(behavior="ignoreErrors")
 
 
+@pytest.mark.extended
 def test_long_title_is_not_broken_inside_a_word(page: Page, embedded: System) -> None:
     page.set_viewport_size({"width": 390, "height": 800})
     page.goto(with_token(embedded, "?goal=member_education_offered"))
@@ -119,6 +122,7 @@ def test_long_title_is_not_broken_inside_a_word(page: Page, embedded: System) ->
     assert page.locator("h1").evaluate(lines_of_word) == 1
 
 
+@pytest.mark.extended
 def test_pause_holds_on_the_overview_until_it_is_resumed(
     browser: Browser, embedded: System
 ) -> None:
@@ -138,6 +142,7 @@ def test_pause_holds_on_the_overview_until_it_is_resumed(
             press(page, "Fortsätt uppdatera")
 
 
+@pytest.mark.extended
 def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System) -> None:
     page.goto(with_token(embedded, f"?unit={BRANCH}"))
     cards = page.locator(".goal-card")
@@ -166,6 +171,7 @@ def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System)
     expect(value).to_have_text(str(before + 7))
 
 
+@pytest.mark.extended
 def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: System) -> None:
     year = today().year - 1
     for unit in ("2303", "2305", "2309", "2313", "2321", "2326"):
@@ -198,6 +204,7 @@ def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: Syst
     expect_unit(page, "Norrbotten")
 
 
+@pytest.mark.extended
 def test_departures_show_only_within_the_readers_reach(page: Page, embedded: System) -> None:
     page.goto(with_token(embedded, "?goal=members_left", "1280"))
     expect(page.locator(".goal-card")).to_have_count(3)
@@ -210,6 +217,7 @@ def test_departures_show_only_within_the_readers_reach(page: Page, embedded: Sys
         expect(page.locator(".map path[data-state]")).to_have_count(coloured)
 
 
+@pytest.mark.extended
 def test_unmeasured_and_suppressed_figures_get_no_verdict(page: Page, embedded: System) -> None:
     association = {"code": "2523-by", "name": "Byn", "kind": "association", "parent": BRANCH}
     assert embedded.call("POST", "membership", "/units", association).ok
@@ -226,11 +234,13 @@ def test_unmeasured_and_suppressed_figures_get_no_verdict(page: Page, embedded: 
     expect(page.locator("[data-goal=voice_matters]")).to_have_count(0)
 
 
+@pytest.mark.extended
 def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None:
     page.goto(with_token(embedded)[:-9])
     expect(page).to_have_url(re.compile(r"/start\?next=%2Fgoals$"))
 
 
+@pytest.mark.extended
 def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> None:
     wave_id = answered_wave(embedded, BRANCH, 12, participated=False)
     assert embedded.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
@@ -248,6 +258,7 @@ def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> N
     check_accessibility(page)
 
 
+@pytest.mark.extended
 def test_overview_shows_goals_and_activities_independently(page: Page, embedded: System) -> None:
     day = today() + timedelta(days=1)
     activity = {"unit": BRANCH, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
@@ -267,6 +278,7 @@ def test_overview_shows_goals_and_activities_independently(page: Page, embedded:
     expect(page.locator(".card", has_text="Kommande").get_by_role("alert")).to_be_visible()
 
 
+@pytest.mark.extended
 def test_chart_begins_in_january_west_of_greenwich(page: Page, embedded: System) -> None:
     def move_west(route: Route) -> None:
         response = route.fetch()

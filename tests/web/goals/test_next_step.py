@@ -90,6 +90,7 @@ def test_chair_goes_from_a_number_to_a_person(page: Page, embedded: System) -> N
     expect(target).to_have_value("30")
 
 
+@pytest.mark.extended
 def test_button_is_shown_only_to_a_reader_who_may_use_it(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "study_organiser", unused_branch())
     buttons_by_query = {
@@ -105,6 +106,7 @@ def test_button_is_shown_only_to_a_reader_who_may_use_it(page: Page, embedded: S
         expect(page.locator(BUTTON)).to_have_count(count)
 
 
+@pytest.mark.extended
 def test_goal_that_is_yes_or_no_has_no_table_or_chart(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "chair", unused_branch())
 
@@ -115,6 +117,7 @@ def test_goal_that_is_yes_or_no_has_no_table_or_chart(page: Page, embedded: Syst
     expect(page.locator(BUTTON)).to_have_text(["Utse en ansvarig"])
 
 
+@pytest.mark.extended
 def test_button_appoints_only_to_the_units_own_vacancy(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "chair", "skane")
     # A district needs a welcome officer of its own, but only its branches need union leaders.
@@ -125,6 +128,7 @@ def test_button_appoints_only_to_the_units_own_vacancy(page: Page, embedded: Sys
         expect(page.locator(BUTTON)).to_have_count(count)
 
 
+@pytest.mark.extended
 def test_page_shows_no_negative_target(page: Page, embedded: System) -> None:
     for unit, target in {"blekinge": 3, "1082": 7}.items():
         goals = [{"key": "local_activities", "target": target}]

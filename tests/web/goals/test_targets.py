@@ -90,6 +90,7 @@ def test_district_chair_supports_branch_and_breaks_target_down(
         expect(page.locator("[data-goal=members_recruited]")).to_contain_text(f"av {target}")
 
 
+@pytest.mark.extended
 def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded: System) -> None:
     association = {"code": "2583-norr", "name": "Norr", "kind": "association", "parent": "2583"}
     ok(embedded.call("POST", "membership", "/units", association))
@@ -122,6 +123,7 @@ def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded
     expect(departures).not_to_contain_text("Årsmötet")
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("district_target")
 def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: System) -> None:
     association = {"code": "1083-hamn", "name": "Hamnen", "kind": "association", "parent": "1083"}
@@ -139,6 +141,7 @@ def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: S
     expect(page.get_by_text(re.compile(r"utanför enheterna nedan: (\d+) av \1\."))).to_be_visible()
 
 
+@pytest.mark.extended
 def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="2583")
     page.goto("/roles/commitments")
@@ -160,6 +163,7 @@ def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) 
     expect(conversations).to_contain_text("Eget mål")
 
 
+@pytest.mark.extended
 def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded: System) -> None:
     ok(embedded.call("PUT", "metrics", f"/targets/members_total/{YEAR - 1}/2584", {"target": 23}))
     mark = f"Gäller vidare från {YEAR - 1}"
@@ -175,6 +179,7 @@ def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded:
     expect(page.get_by_text("Mål: 23")).to_be_visible()
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("district_target")
 def test_old_breakdown_keeps_the_parts_that_were_saved_since(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit=DISTRICT)

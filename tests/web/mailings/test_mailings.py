@@ -3,6 +3,7 @@
 from datetime import datetime, time, timedelta
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from infra.localisation.clock import TIME_ZONE, today
@@ -14,6 +15,8 @@ from tests.web.controls import asked_about_input, expect_toast, press
 from tests.web.menus import choose_more
 from tests.web.steps.activities import call, plan_activity
 from tests.web.steps.mailbox import messages_about, recipients
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2581"
 """Piteå, which no other test uses."""

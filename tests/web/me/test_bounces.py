@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import now, rfc3339
@@ -13,6 +14,8 @@ from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import expect_toast, press_action
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 WARNING = "har kommit tillbaka flera gånger"

@@ -1,5 +1,6 @@
 """A member reaches a human being."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -8,6 +9,8 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import click, expect_toast
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 ADDRESS = "styrelsen@example.org"

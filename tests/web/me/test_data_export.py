@@ -3,10 +3,13 @@
 import json
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
+
+pytestmark = pytest.mark.extended
 
 
 def download(page: Page, label: str) -> str:

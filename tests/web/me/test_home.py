@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -12,6 +13,8 @@ from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import expect_toast, press
 from tests.web.steps.conversations import report_from_home
 from tests.web.steps.goal_board import conversations_on_board
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 

@@ -136,6 +136,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect_on_board(page, embedded, proposals_received=1, days_to_first_task=40)
 
 
+@pytest.mark.extended
 def test_member_changes_details_and_address_then_leaves(page: Page, embedded: System) -> None:
     contact = {"email": "orsa@example.org"}
     ok(embedded.call("PUT", "membership", f"/units/{OTHER_BRANCH}/contact-address", contact))
@@ -187,6 +188,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     assert figures(embedded, OTHER_BRANCH)["members_left"].value == 1
 
 
+@pytest.mark.extended
 def test_head_office_edits_the_introduction(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     page.goto("/settings?tab=introduction")

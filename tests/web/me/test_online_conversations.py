@@ -1,5 +1,6 @@
 """Members talk online for a campaign."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import today
@@ -9,6 +10,8 @@ from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import press, submit_form
 from tests.web.steps.goal_board import conversations_on_board
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -12,6 +13,8 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in, wait_until_loaded
 from tests.web.controls import expect_toast
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "1260"
 LINK = "https://mote.example.se/varden"

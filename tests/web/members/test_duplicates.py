@@ -1,11 +1,14 @@
 """A registrar compares possible duplicates."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.activities import call, plan_activity
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2084"
 """Avesta, which no other test uses."""

@@ -97,6 +97,7 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     expect_on_board(page, embedded, members_total=8, members_left=1)
 
 
+@pytest.mark.extended
 def test_focused_list_stays_the_same_when_counts_add_another(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "treasurer", "1440")
     held: list[Route] = []
@@ -115,6 +116,7 @@ def test_focused_list_stays_the_same_when_counts_add_another(page: Page, embedde
     assert "Ingen betalning" in menu.locator(":focus").inner_text()
 
 
+@pytest.mark.extended
 def test_undoing_an_unchanged_exemption_keeps_it(page: Page, embedded: System) -> None:
     unit = unused_branch()
     path = f"/members/{Member(embedded, unit, name='Hedda Heder').member_id}/fee-exemption"
@@ -128,6 +130,7 @@ def test_undoing_an_unchanged_exemption_keeps_it(page: Page, embedded: System) -
     expect(row_of(page, "Avgiftsbefriad", "Hedda Heder")).to_be_visible()
 
 
+@pytest.mark.extended
 def test_marking_as_paid_without_a_day_asks_for_one(page: Page, embedded: System) -> None:
     unit = unused_branch()
     Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=61)))
@@ -139,6 +142,7 @@ def test_marking_as_paid_without_a_day_asks_for_one(page: Page, embedded: System
     expect(page.get_by_role("alert")).to_contain_text("Avgiften betald till")
 
 
+@pytest.mark.extended
 def test_mistyped_year_is_refused_at_a_field(page: Page, embedded: System) -> None:
     unit = unused_branch()
     Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=61)))

@@ -15,6 +15,8 @@ from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.steps.members import upload
 
+pytestmark = pytest.mark.extended
+
 BRANCH = unused_branch()
 
 

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from infra.localisation.clock import today
@@ -10,6 +11,8 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 

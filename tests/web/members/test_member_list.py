@@ -4,6 +4,7 @@ import csv
 from datetime import timedelta
 from typing import Any
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -14,6 +15,8 @@ from tests.support.branches import unused_branch
 from tests.support.workbooks import cells
 from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.menus import choose_more
+
+pytestmark = pytest.mark.extended
 
 # Nordmaling and Norsjö, which no other test uses.
 BRANCH = "2401"

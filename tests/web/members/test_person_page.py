@@ -145,6 +145,7 @@ def test_register_keeper_corrects_moves_merges_ends_and_erases(
     expect_on_board(page, embedded, f"unit={NEW_HOME}", members_total=0, members_left=1)
 
 
+@pytest.mark.extended
 def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "chair", BRANCH)
     person = {"name": "Nora Nyfiken", "phone": "+46701740651"}
@@ -175,6 +176,7 @@ def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: Sys
     expect(page.get_by_role("button", name="Anteckna telefonsamtal")).to_be_visible()
 
 
+@pytest.mark.extended
 def test_page_shows_each_role_what_its_scopes_allow(page: Page, embedded: System) -> None:
     contact = {"phone": "+46701740655", "email": "omar.i.laxa@example.org", "interests": ["skola"]}
     address = {"street": "Provgatan 12", "postal_code": "60300", "city": "Norrköping"}
@@ -216,6 +218,7 @@ def test_page_shows_each_role_what_its_scopes_allow(page: Page, embedded: System
     assert "Omar" not in page.content()
 
 
+@pytest.mark.extended
 def test_registrar_pseudonymises_a_protected_member(page: Page, embedded: System) -> None:
     member = add_member(embedded, BRANCH, "Sara Provdal")
     sign_in(page, embedded, "registrar", BRANCH)
@@ -231,6 +234,7 @@ def test_registrar_pseudonymises_a_protected_member(page: Page, embedded: System
     assert "Sara" not in page.content()
 
 
+@pytest.mark.extended
 def test_branch_registrar_is_shown_whom_to_ask_for_move(page: Page, embedded: System) -> None:
     mover = signed_in(embedded, "registrar", DISTRICT, "1380", name="Rut Distriktsson")
     sign_in(page, embedded, "registrar", "1384")
@@ -245,6 +249,7 @@ def test_branch_registrar_is_shown_whom_to_ask_for_move(page: Page, embedded: Sy
     check_accessibility(page)
 
 
+@pytest.mark.extended
 def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: System) -> None:
     veteran = add_member(embedded, BRANCH, "Vera Veteran", joined_on=None, source="import")
     sign_in(page, embedded, "registrar", BRANCH)
@@ -268,6 +273,7 @@ def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: Sys
     expect(page.locator("main")).to_contain_text("Medlem i Laxå sedan 1987")
 
 
+@pytest.mark.extended
 def test_officer_records_an_opt_out_given_by_telephone(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "registrar", BRANCH)
     page.goto(f"/members/{Member(embedded, BRANCH).member_id}")
@@ -283,6 +289,7 @@ def test_officer_records_an_opt_out_given_by_telephone(page: Page, embedded: Sys
     expect(page.get_by_role("main")).to_contain_text("Ring inte")
 
 
+@pytest.mark.extended
 def test_correction_keeps_a_source_that_is_not_in_use(page: Page, embedded: System) -> None:
     def drop_unions(route: Route) -> None:
         response = route.fetch()
@@ -297,6 +304,7 @@ def test_correction_keeps_a_source_that_is_not_in_use(page: Page, embedded: Syst
     expect(page.get_by_role("combobox", name="Kom in")).to_have_value("union")
 
 
+@pytest.mark.extended
 def test_picker_waits_for_the_rest_of_a_phone_number(page: Page, embedded: System) -> None:
     member = add_member(embedded, BRANCH, "Petra Provlund")
     sign_in(page, embedded, "registrar", BRANCH)

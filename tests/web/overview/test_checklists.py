@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.localisation.clock import today
@@ -18,6 +19,8 @@ from tests.web.steps.first_day import (
 )
 from tests.web.steps.roles import click_and_choose_member
 from tests.web.steps.sign_in import new_device
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "1781"
 NEIGHBOUR = "1780"

@@ -14,6 +14,8 @@ from tests.support.people import fake_person
 from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.page_scripts import SLEEP
 
+pytestmark = pytest.mark.extended
+
 BRANCH = unused_branch()
 
 BORAS = "1490"

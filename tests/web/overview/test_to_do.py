@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.localisation.clock import now, rfc3339, today
@@ -11,6 +12,8 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import sign_in
 from tests.web.steps.members import add_member
+
+pytestmark = pytest.mark.extended
 
 # Grums and Forshaga.
 BRANCH = "1764"

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from infra.localisation import clock
@@ -15,6 +16,8 @@ from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, new_page
 from tests.web.page_scripts import STORED
 from tests.web.steps.member_voice import answer_path
+
+pytestmark = pytest.mark.extended
 
 
 def ended(system: System) -> Respondent:

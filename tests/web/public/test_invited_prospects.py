@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import Member, ok
@@ -14,6 +15,8 @@ from tests.web.menus import choose_more
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import enter_code, invite_prospects, prospects, send_details, share
 from tests.web.steps.mailbox import mailed_path
+
+pytestmark = pytest.mark.extended
 
 # Vännäs and Vilhelmina, which no other browser test uses.
 BRANCH = "2460"

@@ -143,6 +143,7 @@ def test_prospect_comes_to_an_activity_and_joins(
     confirm_newcomer(page, browser, embedded, address)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("button", ["Logga ut", "Inte du?"])
 def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, button: str) -> None:
     address = f"{uuid4().hex}@example.se"
@@ -180,6 +181,7 @@ def visitor(browser: Browser, embedded: System) -> Iterator[Page]:
         ok(embedded.call("PATCH", "membership", "/joining/rule", {"needs_approval": False}))
 
 
+@pytest.mark.extended
 def test_registrar_approves_one_applicant_and_declines_another(
     page: Page, visitor: Page, embedded: System
 ) -> None:
@@ -217,6 +219,7 @@ def test_registrar_approves_one_applicant_and_declines_another(
     assert goal(embedded, TORSBY)["value"] == 1
 
 
+@pytest.mark.extended
 def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     page: Page, visitor: Page, embedded: System
 ) -> None:
@@ -278,6 +281,7 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     assert goal(embedded, KIL)["value"] == 0
 
 
+@pytest.mark.extended
 def test_one_id_follows_a_new_membership_from_form_to_welcome(
     visitor: Page, embedded: System
 ) -> None:
@@ -300,6 +304,7 @@ def test_one_id_follows_a_new_membership_from_form_to_welcome(
     assert [step for step in steps() if step in expected] == expected
 
 
+@pytest.mark.extended
 def test_child_gets_an_explanation_and_the_contact_address(page: Page, embedded: System) -> None:
     contact = {"email": "munkfors@example.org"}
     ok(embedded.call("PUT", "membership", f"/units/{MUNKFORS}/contact-address", contact))

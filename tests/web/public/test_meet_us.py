@@ -15,6 +15,8 @@ from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import prospects, send
 
+pytestmark = pytest.mark.extended
+
 # Branches of Norrbotten. No other test plans activities there.
 BODEN = "2582"
 LULEA = "2580"

@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 
+import pytest
 from PIL import Image
 from playwright.sync_api import Page, expect
 
@@ -12,6 +13,8 @@ from tests.support.branches import unused_branch
 from tests.support.images import SVG, as_file, plain_file
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.petitions import start_petition
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 

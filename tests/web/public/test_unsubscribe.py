@@ -2,12 +2,15 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from services.mail.preferences.preferences import CHOICES
 from tests.conftest import System
 from tests.mail.factories import token_in
 from tests.web.conftest import check_accessibility
+
+pytestmark = pytest.mark.extended
 
 
 def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: System) -> None:

@@ -11,6 +11,8 @@ from tests.web.conftest import DESK, check_accessibility, sign_in
 from tests.web.controls import asked_about_input, click, expect_toast
 from tests.web.menus import choose_list
 
+pytestmark = pytest.mark.extended
+
 LOGO = Path(__file__).parents[3] / "web" / "shell" / "icon.png"
 INK = "rgb(36, 26, 28)"
 UNSET = {"name": None, "colour": "#0d6b7a", "logo": None}

@@ -12,6 +12,8 @@ from tests.web.controls import asked_about_input, click
 from tests.web.steps.connections import read_credentials
 from tests.web.steps.members import choose_search_result
 
+pytestmark = pytest.mark.extended
+
 BRANCH = unused_branch()
 
 

@@ -1,10 +1,13 @@
 """The party's chair reads whether the installation is well."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.menus import choose_list
+
+pytestmark = pytest.mark.extended
 
 REMEDY = "The disk of the backup folder has 40 MB free, and a backup needs 320 MB: free some space."
 

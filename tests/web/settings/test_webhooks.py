@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, Locator, expect
 
 from tests.access.webhooks.sample_site import Site, site
@@ -10,6 +11,8 @@ from tests.samtal.integrations.conversations import received, report
 from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, new_page, sign_in
 from tests.web.controls import click
+
+pytestmark = pytest.mark.extended
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""

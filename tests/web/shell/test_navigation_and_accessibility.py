@@ -26,6 +26,8 @@ from tests.web.conftest import (
 )
 from tests.web.menus import choose_more, list_screens, open_place
 
+pytestmark = pytest.mark.extended
+
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
 PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe", "privacy")]
 PATHS += [ADDRESSES[page] + "/{unit}" for page in ("meet", "join")]

@@ -11,6 +11,8 @@ from tests.web.conftest import DESK, new_page, sign_in, wait_until_loaded
 from tests.web.round_trips import list_slow_taps
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
 
+pytestmark = pytest.mark.extended
+
 DOWNLOADED_FILES = """performance.getEntriesByType("resource")
   .filter((entry) => entry.name.includes("/web/") && entry.transferSize)
   .map((entry) => entry.name)"""

@@ -1,5 +1,6 @@
 """A person's session in the frame and at `/me`: tokens, roles, confirmation and its end."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.access.client import Member, ok
@@ -14,6 +15,8 @@ from tests.web.conftest import (
 )
 from tests.web.page_scripts import SLEEP
 from tests.web.sessions import age_sessions
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2421"
 """Storuman."""

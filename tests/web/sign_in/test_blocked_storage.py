@@ -1,5 +1,6 @@
 """Signing in with a browser that blocks its storage, or its cookies too."""
 
+import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.access.client import Member
@@ -8,6 +9,8 @@ from tests.support.branches import unused_branch
 from tests.support.secret_mail import code_sent_to
 from tests.web.conftest import new_page
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
+
+pytestmark = pytest.mark.extended
 
 BLOCK_STORAGE = """for (const name of ["localStorage", "sessionStorage", "indexedDB"])
   Object.defineProperty(window, name, { get() { throw new DOMException("", "SecurityError"); } })"""

@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import Member
@@ -9,6 +10,8 @@ from tests.conftest import System
 from tests.support.secret_mail import code_other_than, code_sent_to, invitation_sent_to
 from tests.web.conftest import add_authenticator, check_accessibility, new_page, site_of
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2418"
 """Malå."""

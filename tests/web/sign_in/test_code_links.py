@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.access.client import Member, ok
@@ -10,6 +11,8 @@ from tests.support.branches import unused_branch
 from tests.support.secret_mail import address_code_sent_to, code_link_sent_to, code_sent_to
 from tests.web.conftest import check_accessibility
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
+
+pytestmark = pytest.mark.extended
 
 BRANCH = unused_branch()
 

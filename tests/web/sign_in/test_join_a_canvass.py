@@ -9,6 +9,8 @@ from playwright.sync_api import Browser, Page, Request, expect
 from tests.conftest import System
 from tests.web.conftest import check_accessibility, new_page, sign_in
 
+pytestmark = pytest.mark.extended
+
 NewLink = Callable[..., dict[str, Any]]
 
 

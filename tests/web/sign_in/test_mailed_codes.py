@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import Member, ok
@@ -16,6 +17,8 @@ from tests.support.secret_mail import (
 from tests.web.conftest import check_accessibility, new_page
 from tests.web.steps.joining import enter_code, send_details
 from tests.web.steps.sign_in import ask_for_code, enter_sign_in_code
+
+pytestmark = pytest.mark.extended
 
 BRANCH = "2083"
 """Hedemora."""

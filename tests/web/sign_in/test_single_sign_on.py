@@ -17,7 +17,7 @@ from tests.support import fork_server
 from tests.web.conftest import add_authenticator, check_accessibility, new_page, site_of
 from tests.web.sessions import age_sessions
 
-pytestmark = pytest.mark.browser("node")
+pytestmark = [pytest.mark.browser("node"), pytest.mark.extended]
 
 SIGN_IN = "Logga in med ditt konto hos partiet"
 SECRET = "the+secret/of%the-client="

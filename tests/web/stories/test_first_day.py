@@ -253,6 +253,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
         expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(target)
 
 
+@pytest.mark.extended
 def test_untidy_register_gets_in_at_first_try(
     party: Page, empty_installation: System, tmp_path: Path
 ) -> None:

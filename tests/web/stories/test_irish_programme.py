@@ -30,6 +30,8 @@ from tests.web.conftest import DESK, add_authenticator, expect_on_board, new_pag
 from tests.web.steps.mailbox import wait_for_mail
 from tests.web.stories.leftovers import Leftovers
 
+pytestmark = pytest.mark.extended
+
 REGISTER = """Member number,Name,E-mail,Telephone,Eircode,County,Joined,Interests
 1,Aoife Byrne,aoife@example.org,085 012 3451,D02 X285,Dublin South,2019-03-01,rail
 2,Declan Walsh,declan@example.org,085 012 3452,V94 T9PX,Limerick,2020-03-01,fares

@@ -121,6 +121,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     expect_on_board(page, embedded, members_total=7)
 
 
+@pytest.mark.extended
 def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: System) -> None:
     reached = Member(embedded, BRANCH_BELOW)
     missed = Member(embedded, BRANCH_BELOW, email=None)

@@ -76,6 +76,7 @@ def test_stranger_signs_comes_and_joins_with_one_confirmation(
         expect_on_board(chair, system, "unit=1280", signatures=1, members_total=2)
 
 
+@pytest.mark.extended
 def test_link_works_in_another_browser_and_confirms_only_that_one(
     page: Page, browser: Browser, embedded: System
 ) -> None:
@@ -107,6 +108,7 @@ def test_link_works_in_another_browser_and_confirms_only_that_one(
     send_signature(page, "Sol Sen", address)
 
 
+@pytest.mark.extended
 def test_chosen_language_follows_the_visitor(page: Page) -> None:
     page.goto("/mot-oss/1419")
     page.get_by_role("button", name="English").click()

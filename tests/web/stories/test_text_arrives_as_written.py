@@ -4,7 +4,6 @@ import random
 from datetime import timedelta
 from email.message import EmailMessage
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.localisation.clock import today
@@ -17,8 +16,6 @@ from tests.web.conftest import sign_in
 from tests.web.controls import press
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.mailbox import messages_about
-
-pytestmark = pytest.mark.required
 
 BRANCH = unused_branch()
 FIRST_LINE = "Läs detta noga."

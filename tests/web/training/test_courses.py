@@ -52,6 +52,7 @@ def plan_in_browser(page: Page, title: str) -> str:
     return page.url.rpartition("/")[2]
 
 
+@pytest.mark.extended
 def test_organiser_reads_the_outline_of_a_course_from_above(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "study_organiser", unused_branch())
     page.goto("/courses/catalogue")
@@ -60,6 +61,7 @@ def test_organiser_reads_the_outline_of_a_course_from_above(page: Page, embedded
     check_accessibility(page)
 
 
+@pytest.mark.extended
 def test_invitation_is_to_the_session_whose_page_it_began_on(page: Page, embedded: System) -> None:
     unit = unused_branch()
     add_member(embedded, unit, "Alva Ahl", joined_on=str(today()))
@@ -75,6 +77,7 @@ def test_invitation_is_to_the_session_whose_page_it_began_on(page: Page, embedde
     expect(page.get_by_role("dialog").get_by_label("Kurstillfälle")).to_have_value(later)
 
 
+@pytest.mark.extended
 def test_programme_course_is_named_in_the_readers_language(
     browser: Browser, embedded: System
 ) -> None:
@@ -98,6 +101,7 @@ def test_programme_course_is_named_in_the_readers_language(
         expect(row).to_contain_text("Member education")
 
 
+@pytest.mark.extended
 def test_page_says_why_a_freed_seat_stays_free(page: Page, embedded: System) -> None:
     unit = unused_branch()
     ids = [add_member(embedded, unit, name) for name in ("Alva Ahl", "Bo Berg")]
@@ -239,6 +243,7 @@ def test_course_goes_through_its_troubles(page: Page, embedded: System) -> None:
     expect(page.get_by_role("table", name="Deltagare")).to_contain_text("Eva Ek")
 
 
+@pytest.mark.extended
 def test_session_that_was_not_held_is_cancelled(page: Page, embedded: System) -> None:
     unit = unused_branch()
     plan_session(embedded, unit, "academy", days=-1)
@@ -251,6 +256,7 @@ def test_session_that_was_not_held_is_cancelled(page: Page, embedded: System) ->
     expect(page.locator("main h2")).to_have_text(["Kommande", "Hållna"])
 
 
+@pytest.mark.extended
 def test_unreported_session_is_noted_until_nobody_completed_it(
     page: Page, embedded: System
 ) -> None:
@@ -271,6 +277,7 @@ def test_unreported_session_is_noted_until_nobody_completed_it(
     expect(page.locator("main h2")).to_have_text(["Kommande", "Hållna"])
 
 
+@pytest.mark.extended
 def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> None:
     unit = unused_branch()
     session_id = plan_session(embedded, unit, "member_education")
@@ -291,6 +298,7 @@ def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> 
     expect(page.locator("main > .tabs [data-count]")).to_have_attribute("data-count", "3")
 
 
+@pytest.mark.extended
 def test_list_of_the_late_selects_more_than_an_ordinary_page(page: Page, embedded: System) -> None:
     unit = unused_branch()
     for number in range(50):  # The organiser is the 51st.
@@ -305,6 +313,7 @@ def test_list_of_the_late_selects_more_than_an_ordinary_page(page: Page, embedde
     expect(page.locator(".list-actions")).not_to_contain_text("vald")
 
 
+@pytest.mark.extended
 def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: System) -> None:
     unit = unused_branch()
     guest = add_member(embedded, "2284", "Gun Gäst")
@@ -318,6 +327,7 @@ def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: 
     expect(row_with(page, "Gun Gäst").locator("a, button")).to_have_count(0)
 
 
+@pytest.mark.extended
 def test_district_sees_who_is_waiting_in_each_branch(page: Page, embedded: System) -> None:
     add_member(embedded, "2262", "Tove Timrå")
     sign_in(page, embedded, "study_organiser", "vasternorrland")
@@ -329,6 +339,7 @@ def test_district_sees_who_is_waiting_in_each_branch(page: Page, embedded: Syste
     expect(row_with(page, "Tove Timrå")).to_be_visible()
 
 
+@pytest.mark.extended
 def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
     unit = "2282"
     title = "Ny i Kramfors"

@@ -11,6 +11,8 @@ from tests.support.branches import unused_branch
 from tests.web.conftest import DESK, check_accessibility, new_page, sign_in, wait_until_loaded
 from tests.web.controls import asked_about_input, expect_toast, follow, press
 
+pytestmark = pytest.mark.extended
+
 SCREEN = """async () => {
   const main = document.querySelector("script[src]").src;
   const web = (name) => import(new URL(`../${name}.js`, main));

@@ -11,6 +11,8 @@ from playwright.sync_api import Page, Route, expect
 from tests.web.conftest import check_accessibility, wait_until_loaded
 from tests.web.controls import expect_toast, field, press
 
+pytestmark = pytest.mark.extended
+
 SCREEN = """async () => {
   const main = document.querySelector("script[src]").src;
   const web = (name) => import(new URL(`../${name}.js`, main));

@@ -14,6 +14,8 @@ from tests.support.process import eventually
 from tests.web.conftest import join_canvass
 from tests.web.phone import ALL_SENT, HAS_ASKED, count_conversations
 
+pytestmark = pytest.mark.extended
+
 NewLink = Callable[..., dict[str, Any]]
 
 UNIT = "1283"  # Helsingborg, which no other test reports from.

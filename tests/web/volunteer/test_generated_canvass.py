@@ -23,7 +23,7 @@ from tests.web.volunteer.generated.sequence import EVENING, Canvass
 
 REQUIRED_SEQUENCES = 4
 SEEDS = [
-    pytest.param(seed, marks=[pytest.mark.required] if seed <= REQUIRED_SEQUENCES else [])
+    pytest.param(seed, marks=[pytest.mark.extended] if seed > REQUIRED_SEQUENCES else [])
     for seed in range(1, examples(200) + 1)
 ]
 DECEMBER = 12

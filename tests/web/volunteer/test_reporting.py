@@ -25,6 +25,8 @@ from tests.support.process import eventually
 from tests.web.conftest import check_accessibility, join_canvass, new_page
 from tests.web.phone import ALL_SENT, HAS_ASKED, Phone, outlast_double_tap
 
+pytestmark = pytest.mark.extended
+
 NewLink = Callable[..., dict[str, Any]]
 
 # Landskrona and Ängelholm, which no other test reports from.

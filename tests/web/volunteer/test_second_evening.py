@@ -15,6 +15,8 @@ from tests.chaos.proxy import Network
 from tests.conftest import System
 from tests.web.phone import Phone, outlast_double_tap
 
+pytestmark = pytest.mark.extended
+
 ENDED = "Din tid är slut. Det du har sparat skickas ändå. Be om en ny länk om du vill fortsätta."
 AGE_LAST_REQUEST = """async () => {
   const { updateState } = await import("/web/canvass/storage.js");

@@ -32,6 +32,7 @@ def node_asked(*uris: str, times: int = 2) -> list[str]:
     return printed(SCRIPT, ";".join(uris), str(times)).split()
 
 
+@pytest.mark.extended
 def test_unreachable_nodes_are_skipped_when_connecting(broker: RabbitServer) -> None:
     (closed,) = free_ports(1)
     with socket.create_server(("127.0.0.1", 0)) as silent:
@@ -40,6 +41,7 @@ def test_unreachable_nodes_are_skipped_when_connecting(broker: RabbitServer) -> 
         assert node_asked(down, still, broker.uri) == [broker.uri, broker.uri]
 
 
+@pytest.mark.extended
 def test_unresponsive_node_is_not_retried_while_others_work(broker: RabbitServer) -> None:
     other = broker.uri.replace("127.0.0.1", "localhost")
     with socket.create_server(("127.0.0.1", 0)) as silent:
@@ -69,6 +71,7 @@ def test_consumer_keeps_retrying_through_a_long_broker_outage(
     assert waited[0] < waited[-1] == 0.5
 
 
+@pytest.mark.extended
 def test_reconnect_uses_the_next_node(broker: RabbitServer) -> None:
     other = broker.uri.replace("127.0.0.1", "localhost")
     assert node_asked(broker.uri, other) == [broker.uri, other]

@@ -14,6 +14,8 @@ from infra.transport.rabbitmq.declarations import bind_queue
 from tests.servers import RabbitServer
 from tests.support.process import TIMEOUT_SECONDS
 
+pytestmark = pytest.mark.extended
+
 EXCHANGE = "amq.topic"
 
 

@@ -64,7 +64,9 @@ def directly(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServiceProces
         yield running
 
 
-@pytest.fixture(params=["directly", pytest.param("by_broker", id="real")])
+@pytest.fixture(
+    params=["directly", pytest.param("by_broker", id="real", marks=pytest.mark.extended)]
+)
 def access(request: pytest.FixtureRequest) -> ServiceProcess:
     running: ServiceProcess = request.getfixturevalue(request.param)
     return running
@@ -128,6 +130,7 @@ def test_service_that_never_ran_is_unavailable(access: ServiceProcess) -> None:
     assert call(access, "training.list_courses") == UNAVAILABLE
 
 
+@pytest.mark.extended
 def test_call_to_absent_service_fails_and_never_runs(
     callee: Callee, by_broker: ServiceProcess
 ) -> None:
@@ -142,6 +145,7 @@ def test_call_to_absent_service_fails_and_never_runs(
     eventually(lambda: "result" in get_unit(by_broker), "membership is back")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("fault", [Proxy.black_hole, Proxy.cut])
 def test_call_fails_in_time_until_the_broker_returns(
     by_broker: ServiceProcess, proxy: Proxy, fault: Any
@@ -155,6 +159,7 @@ def test_call_fails_in_time_until_the_broker_returns(
     assert "result" in get_unit(by_broker)
 
 
+@pytest.mark.extended
 def test_connections_lost_while_idle_fail_no_call(by_broker: ServiceProcess, proxy: Proxy) -> None:
     assert "result" in get_unit(by_broker)
     proxy.cut()
@@ -162,6 +167,7 @@ def test_connections_lost_while_idle_fail_no_call(by_broker: ServiceProcess, pro
     assert "result" in get_unit(by_broker)
 
 
+@pytest.mark.extended
 def test_calls_share_a_queue_that_ends_with_the_connection(
     callee: Callee, by_broker: ServiceProcess, proxy: Proxy
 ) -> None:
@@ -175,6 +181,7 @@ def test_calls_share_a_queue_that_ends_with_the_connection(
     eventually(lambda: not reply_keys(callee), "the queues are gone")
 
 
+@pytest.mark.extended
 def test_second_reply_to_an_earlier_call_is_ignored(
     callee: Callee, by_broker: ServiceProcess
 ) -> None:
@@ -186,6 +193,7 @@ def test_second_reply_to_an_earlier_call_is_ignored(
     assert get_unit(by_broker)["result"]["name"] == "Malmö"
 
 
+@pytest.mark.extended
 def test_pool_keeps_few_connections_after_a_burst(callee: Callee) -> None:
     with closing(ChannelPool(callee.uri("access"))) as pool:
         with ExitStack() as burst:

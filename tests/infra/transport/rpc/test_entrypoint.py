@@ -15,6 +15,8 @@ from tests.infra.transport.rpc.sample_requests import NAME, joining
 from tests.membership.client import Client
 from tests.support.rpc import stock_proxy
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def membership(callee: Callee, token: str) -> Iterator[Any]:

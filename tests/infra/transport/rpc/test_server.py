@@ -18,6 +18,8 @@ from tests.support.poison import RawHeader, nested_header
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload
 
+pytestmark = pytest.mark.extended
+
 MAIN_QUEUE = "rpc-membership"
 GET_UNIT = "membership.get_unit"
 MALMO = payload(code="1280")

@@ -84,7 +84,9 @@ def test_restore_on_sqlite(number: int, tmp_path: Path) -> None:
     check_restore(Stored(number), Installation(tmp_path / "var", {}))
 
 
-@every_format
+@pytest.mark.parametrize(
+    "number", [n if n == 2 else pytest.param(n, marks=pytest.mark.extended) for n in STORED]
+)
 def test_restore_on_postgresql(number: int, real_installation: Installation) -> None:
     check_restore(Stored(number), real_installation)
 
@@ -100,6 +102,7 @@ def test_upgrade_on_sqlite(number: int, tmp_path: Path) -> None:
             assert differences(database) == [], f"{service} needs a new migration."
 
 
+@pytest.mark.extended
 @every_format
 def test_upgrade_on_postgresql(
     number: int, real_installation: Installation, tmp_path: Path

@@ -9,6 +9,7 @@ from uuid import UUID
 from infra.core.errors import Forbidden, recheck_after_pending_events
 from infra.localisation import clock
 from infra.programme.tree import ROOT, Tree
+from infra.security.scopes import CONNECTION_SCOPES, STABLE_ONLY
 
 NO_UNIT = ""
 """The `unit` value of a token that gives access only to a member's own pages."""
@@ -128,8 +129,10 @@ class Caller:
     def require(self, scope: str) -> None:
         """Raise Forbidden unless the token has `scope`, and for `ops` covers the whole party."""
         if scope not in self.scopes:
-            text = f"The token lacks the scope {scope}. Use a token that has it."
-            raise Forbidden(text, missing_scope=scope)
+            remedy = "Use a token that has it."
+            if STABLE_ONLY in self.scopes and scope in CONNECTION_SCOPES:
+                remedy = "Ask the party's chair or the operator to add it to the connection."
+            raise Forbidden(f"The token lacks the scope {scope}. {remedy}", missing_scope=scope)
         if scope == "ops" and self.unit != ROOT:
             raise Forbidden("The scope ops needs a token whose unit is the whole organisation.")
 

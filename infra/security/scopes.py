@@ -21,7 +21,8 @@ SCOPES = (
     "membership:nominations",  # Read what the nominating committee sees.
     "membership:appoint",  # Change units and the records of officers.
     "membership:prospect",  # Register prospects.
-    "membership:join",  # Register new members, and pass on applications.
+    "membership:join",  # Pass on applications.
+    "membership:register",  # Register people who have just joined.
     "membership:erase",  # Erase former members.
     "membership:mail",  # The mail service's internal calls, like each `:mail` below.
     "membership:identify",  # The access service asks who is signing in.
@@ -66,13 +67,20 @@ INCLUDED_SCOPES = {
     "membership:contacts": ("membership:names",),
     "membership:read": ("membership:units",),
     "membership:join": ("membership:units",),
-    "membership:welcome": ("membership:prospect", "membership:join", "membership:units"),
+    "membership:register": ("membership:units",),
+    "membership:welcome": (
+        "membership:prospect",
+        "membership:join",
+        "membership:register",
+        "membership:units",
+    ),
     "membership:write": (
         "membership:welcome",
         "membership:organise",
         "membership:fees",
         "membership:prospect",
         "membership:join",
+        "membership:register",
         "membership:units",
     ),
     "training:write": ("training:offer",),
@@ -98,7 +106,8 @@ CONNECTION_SCOPES = {
     "membership:export": "export the joiners and changes that the fee system lacks",
     "membership:write": "register, change and end memberships, and record fees and opt-outs",
     "membership:fees": "find a member by number and record the fee, without personal details",
-    "membership:join": "pass on applications, register new members, and list units and interests",
+    "membership:join": "pass on applications, and list units and interests",
+    "membership:register": "register accepted members, and so learn who is a member already",
     "membership:prospect": "register people who want to be contacted",
     "campaign:read": "read conversations, activities and attendance",
     "campaign:write": "report and correct conversations, activities and attendance",

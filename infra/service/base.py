@@ -321,7 +321,10 @@ class Service(DeadLetters, UnitAccess):
 
     def _require_party_wide_token(self) -> None:
         if self.caller.unit != ROOT:
-            raise Forbidden("The feed needs a token whose unit is the whole organisation.")
+            raise Forbidden(
+                "The feed needs a token whose unit is the whole organisation. "
+                f"Ask the operator for a connection with the unit {ROOT}."
+            )
 
 
 def _start_of(query: FeedQuery) -> feed_responses.Unread:

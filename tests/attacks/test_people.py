@@ -46,6 +46,7 @@ WHO_HAS = {
     "membership:welcome": {WELCOME, REGISTRAR, CHAIR},
     "membership:prospect": {WELCOME, REGISTRAR, CHAIR},
     "membership:join": {WELCOME, REGISTRAR, CHAIR},
+    "membership:register": {WELCOME, REGISTRAR, CHAIR},
     "membership:organise": {PROGRAMME, REGISTRAR, CHAIR},
     "membership:union": {UNION, CHAIR},
     "membership:write": {REGISTRAR, CHAIR},

@@ -13,7 +13,7 @@ from infra.transport.workers import container_config
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.service import MembershipService
 
-CALLER = Caller("test", frozenset({"membership:join"}), unit="1280", expires=0)
+CALLER = Caller("test", frozenset({"membership:register"}), unit="1280", expires=0)
 ASA = MemberRequest(name="Åsa Provgren", unit="1280", joined_on=clock.today(), source="digital")
 
 

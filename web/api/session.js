@@ -248,7 +248,7 @@ export function canOpen(session, route) {
 const INCLUDED_IN = {
   "membership:contacts": ["membership:personal"],
   "membership:welcome": ["membership:write"],
-  "membership:join": ["membership:welcome", "membership:write"],
+  "membership:register": ["membership:welcome", "membership:write"],
   "training:offer": ["training:write"],
   "mail:invite": ["mail:send"],
 };

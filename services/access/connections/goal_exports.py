@@ -3,8 +3,8 @@
 The spreadsheet sends a connection's id and secret as Basic authentication. Only access can check a
 secret, so access exchanges it for a token as its token route does, and asks metrics for the file.
 
-No other route can be reached in this way. A spreadsheet stores its password and gets passed around,
-and the goals hold no personal data.
+A spreadsheet stores its password and gets passed around. So no other route can be reached in this
+way, and the connection may do nothing but read the goals, which hold no personal data.
 """
 
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ from collections.abc import Mapping
 import requests
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Unauthorized, Unavailable
+from infra.core.errors import Forbidden, Unauthorized, Unavailable
 from infra.security import context
 from infra.security.auth import Tokens
 from services.access.connections import oauth
@@ -22,7 +22,7 @@ TIMEOUT_SECONDS = 50
 
 
 def token_for(session: Session, tokens: Tokens, authorization: str) -> str:
-    """Return a token for the connection in a Basic header, or raise Unauthorized."""
+    """Return a token for the connection in a Basic header, if it may only read goals."""
     reply = oauth.grant_token(session, tokens, authorization, {"grant_type": "client_credentials"})
     if "access_token" not in reply.body:
         refusal = Unauthorized(
@@ -31,6 +31,12 @@ def token_for(session: Session, tokens: Tokens, authorization: str) -> str:
         )
         refusal.headers = reply.headers
         raise refusal
+    if reply.body["scope"] != "metrics:read":
+        raise Forbidden(
+            "A spreadsheet stores its secret, so its connection must have only the scope "
+            "metrics:read. Ask the party's chair or the operator for such a connection, and for "
+            "a new secret for this one."
+        )
     return str(reply.body["access_token"])
 
 

@@ -86,7 +86,7 @@ def create_connection(
             raise Conflict("connection_name_in_use", text, {"name": [text]})
         return CreatedConnection(stored, secret, is_new=False)
     connection = Connection(name=request.name, created_at=clock.now(), **values)
-    _check_queue_is_party_wide(connection)
+    _check_events_are_party_wide(connection.events, connection.unit)
     session.add(connection)
     take_over(session, caller, connection, request.name, "created")
     return CreatedConnection(connection, secret, is_new=True)
@@ -119,12 +119,15 @@ def change_connection(
     events = connection.events.split() if request.events is None else request.events
     joined_events = _join_events(scopes.split(), events)
     unit = request.unit or connection.unit
+    # A stored connection with events and a smaller unit can still lose scopes or get a new secret.
+    is_unchanged = (joined_events, unit) == (connection.events, connection.unit)
+    if not is_unchanged or "broker:subscriber" in scopes.split():
+        _check_events_are_party_wide(joined_events, unit)
     if (scopes, joined_events, unit) != (connection.scopes, connection.events, connection.unit):
         connection.scopes = scopes
         connection.events = joined_events
         connection.unit = unit
         record_change(session, caller, name, "changed")
-    _check_queue_is_party_wide(connection)
     if request.secret and digest(request.secret) != connection.secret_digest:
         _set_secret(session, caller, connection, request.secret)
     return connection
@@ -231,12 +234,11 @@ def _check_supplied_secret(caller: Caller, secret: str | None) -> None:
         raise invalid("secret", "Samtal generates the secret. Leave the field out.")
 
 
-def _check_queue_is_party_wide(connection: Connection) -> None:
-    has_queue = "broker:subscriber" in connection.scopes.split() and connection.events
-    if has_queue and connection.unit != ROOT:
+def _check_events_are_party_wide(events: str, unit: str) -> None:
+    if events and unit != ROOT:
         raise invalid(
             "unit",
-            "A queue gets the events of all units, so a subscriber to events needs the unit "
+            "Feeds and queues have the events of all units, so a reader of events needs the unit "
             f"{ROOT}. For calls within one unit, add another connection.",
         )
 

@@ -100,7 +100,7 @@ class RegisterEntrypoints(EntrypointsBase):
     @http(
         "POST",
         "/members",
-        "membership:join",
+        "membership:register",
         in_stable_api=True,
         needs_recent_passkey=False,
         change_log_retention="short",

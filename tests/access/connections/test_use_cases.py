@@ -16,6 +16,7 @@ from infra.security.caller import Caller
 from infra.security.link_tokens import new_token
 from infra.security.scopes import OPERATOR_SCOPES
 from infra.validation.schema import load
+from services.access.connections import goal_exports
 from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
 from services.access.connections.use_cases import (
@@ -68,7 +69,7 @@ def test_token_is_still_valid_for_a_request_sent_as_expires_in_runs_out(
 
 def test_event_types_are_granted_only_together_with_the_scope(session: Session) -> None:
     events = ["membership.member_left.v1"]
-    create_connection(session, MANAGER, replace(FEES, events=events), new_token())
+    create_connection(session, MANAGER, replace(FEES, events=events, unit="SE"), new_token())
     change_connection(session, OPERATOR, "fees", ConnectionPatch(scopes=["events:read"]))
     assert caller_of(ask(session)).events == frozenset()
     change_connection(session, OPERATOR, "fees", ConnectionPatch(events=events))
@@ -171,3 +172,28 @@ def test_old_page_does_not_grant_a_scope_that_was_taken_away(session: Session) -
     edit = ConnectionPatch(scopes=[*FEES.scopes, "metrics:read"], earlier_scopes=FEES.scopes)
     connection = change_connection(session, MANAGER, "fees", edit)
     assert connection.scopes == "membership:read metrics:read"
+
+
+def test_spreadsheet_is_refused_a_secret_that_does_more_than_read_goals(session: Session) -> None:
+    request = replace(FEES, scopes=["metrics:read", "membership:read"])
+    secret = create_connection(session, MANAGER, request, new_token()).secret
+    basic = f"Basic {b64encode(f'fees:{secret}'.encode()).decode()}"
+    with pytest.raises(Forbidden, match="only the scope metrics:read"):
+        goal_exports.token_for(session, TOKENS, basic)
+    assert "access_token" in ask(session)
+
+    change_connection(session, MANAGER, "fees", ConnectionPatch(scopes=["metrics:read"]))
+    assert goal_exports.token_for(session, TOKENS, basic)
+
+
+def test_feeds_are_granted_only_for_the_whole_party(session: Session) -> None:
+    reader = replace(FEES, scopes=["events:read"], events=["membership.member_left.v1"])
+    with pytest.raises(Invalid, match="needs the unit SE"):
+        create_connection(session, OPERATOR, reader, new_token())
+    stored = create_connection(session, OPERATOR, replace(reader, unit="SE"), new_token())
+    with pytest.raises(Invalid, match="needs the unit SE"):
+        change_connection(session, OPERATOR, "fees", ConnectionPatch(unit="1280"))
+
+    stored.connection.unit = "1280"  # As an earlier version allowed.
+    change_connection(session, OPERATOR, "fees", ConnectionPatch(secret=OTHER_SECRET))
+    assert "access_token" in ask(session, client_secret=OTHER_SECRET)

@@ -61,7 +61,7 @@ def test_signed_token_says_when_it_was_issued() -> None:
 def test_broad_membership_scope_includes_registering_people(scope: str) -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     holder = tokens.caller(f"Bearer {tokens.sign('kim', scope, 'SE', 60)}")
-    assert {"membership:prospect", "membership:join"} <= holder.scopes
+    assert {"membership:prospect", "membership:join", "membership:register"} <= holder.scopes
 
 
 def test_device_token_carries_its_session_and_no_resource() -> None:

@@ -188,6 +188,17 @@ def test_scope_reads_choices_but_no_people(membership: Client, path: str, status
     assert membership.send("GET", path, None, token).status_code == status
 
 
+def test_scope_registers_nobody_and_refusal_names_the_step(membership: Client) -> None:
+    person = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital", "name": "Bo Al"}
+    website = membership.token("membership:join connection")
+    status, problem = membership.post("/members", person, token=website)
+    assert status == 403
+    assert "membership:register" in problem["detail"]
+    assert "add it to the connection" in problem["detail"]
+    office = membership.token("membership:register connection")
+    assert membership.post("/members", person, token=office)[0] == 201
+
+
 @pytest.mark.parametrize("field", ["birth_date", "personal_number"])
 def test_child_is_refused(membership: Client, field: str) -> None:
     born = date(clock.today().year - 5, 1, 1)

@@ -187,7 +187,7 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     officer = do.join(name="Vera Välkommen")
     with acting_as(officer, "1280", "welcome_officer"):
         member_id = do.join(email=OLD)
-    with as_system("membership:join"):
+    with as_system("membership:register"):
         spouse = do.join(email=OLD)
     with do.database.transaction() as session:
         session.add(BouncedAddress(person_id=spouse, email_index=do.vault.index("email", OLD)))

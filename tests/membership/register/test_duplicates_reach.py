@@ -152,7 +152,7 @@ def test_replayed_registration_does_not_reveal_where_member_was_transferred(
     today = clock.today().isoformat()
     body = {"unit": "1280", "joined_on": today, "source": "digital", "name": "Flytt Ek"}
     body["email"] = "flytt@example.org"
-    officer = membership.token("membership:join", "1280")
+    officer = membership.token("membership:register", "1280")
     member = membership.send("POST", "/members", body, officer).json()
     move = {"unit": "0180", "on": today}
     assert membership.send("POST", f"/members/{member['id']}/transfer", move).ok

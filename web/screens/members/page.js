@@ -134,7 +134,7 @@ function heading(list) {
   return {
     title: t("members.title"),
     actions:
-      list.may("membership:join") &&
+      list.may("membership:register") &&
       button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" }),
     menuItems: [
       isRegistrar && button(t("members.to_import"), buildUrl("/members/import")),

@@ -34,6 +34,7 @@ export const GRANTABLE_SCOPES = [
   "membership:export",
   "membership:fees",
   "membership:join",
+  "membership:register",
   "membership:prospect",
   "campaign:read",
   "campaign:write",

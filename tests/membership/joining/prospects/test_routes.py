@@ -116,7 +116,7 @@ def test_website_token_cannot_detect_whether_prospect_already_exists(
     if is_known:
         post_prospect(membership, phone=body["phone"], name="Känd")
     join = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital", "name": "Bo"}
-    token = membership.token("membership:prospect membership:join")
+    token = membership.token("membership:prospect membership:register")
 
     statuses = [
         membership.post(path, request, token=token)[0]

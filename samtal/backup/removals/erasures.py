@@ -2,6 +2,10 @@
 
 A pseudonymised member has had their details replaced with a code name, and counts as erased.
 
+An erasure also removes copies of the person's details, such as signatures, but only within the
+eraser's units, and an automatic erasure removes none. A repeated erasure therefore spares every
+copy that the replaced data still has.
+
 Each erased member leaves a blind index: a keyed hash of, for example, their member number, which
 stops an import from bringing them back. These indexes are copied to the restored data too. The two
 sets of data may have different index keys, so `repeat_key_rotations` first returns a `converter`,
@@ -10,7 +14,7 @@ which turns a saved index into one that matches the restored data.
 
 from datetime import date
 from itertools import starmap
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 from uuid import UUID
 
 from cryptography.fernet import InvalidToken
@@ -22,6 +26,7 @@ from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from samtal.backup.removals.endings import repeat_departure
 from samtal.backup.removals.kind import Kind, Restored
+from services.membership.importing.models import Import
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.petitions.signers import withdraw_all_but
@@ -37,9 +42,11 @@ from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindIndex, Vault
+from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.index_rotation import advance_indexes
 from services.membership.privacy.pseudonymise import pseudonymise
+from services.membership.roles.nominees import Nomination
 
 
 class SavedIndex(NamedTuple):
@@ -64,6 +71,8 @@ class Erasures(TypedDict):
     """The ids of the erased prospects."""
     indexes: list[tuple[str, str, str, str, str | None, bool, bool]]
     """The fields of each SavedIndex."""
+    spared: NotRequired[list[str]]
+    """The ids of the remaining records that can hold a copy of somebody's details."""
 
 
 def _read_erasures(session: Session, _: Cipher) -> Erasures:
@@ -82,7 +91,21 @@ def _read_erasures(session: Session, _: Cipher) -> Erasures:
         prospects=[str(prospect_id) for prospect_id in session.scalars(prospects)],
         # Plain tuples, because the JSON encoder does not accept a NamedTuple.
         indexes=[(*_as_saved(index),) for index in session.scalars(select(ErasedIndex))],
+        spared=_read_remaining_copies(session),
     )
+
+
+def _read_remaining_copies(session: Session) -> list[str]:
+    queries = (
+        select(Prospect.id).where(Prospect.personal.is_not(None)),
+        select(Application.id).where(Application.personal.is_not(None)),
+        select(Signature.id),
+        select(Nomination.id),
+        select(ContactAddress.id),
+    )
+    uploads = session.scalars(select(Import).filter_by(is_file_marked_for_deletion=False))
+    ids = [str(upload.id) for upload in uploads if upload.needs_file]
+    return ids + [str(row_id) for query in queries for row_id in session.scalars(query)]
 
 
 def _as_saved(index: ErasedIndex) -> SavedIndex:
@@ -129,15 +152,16 @@ def repeat_key_rotations(
 
 def _repeat_erasures(restored: Restored, erasures: Erasures) -> None:
     session = restored.session
-    restored.outcome.repeated += _erase_members(session, restored.vault, erasures)
-    restored.outcome.repeated += _erase_prospects(session, restored.vault, erasures)
+    spared = set(erasures.get("spared", ()))
+    restored.outcome.repeated += _erase_members(session, restored.vault, erasures, spared)
+    restored.outcome.repeated += _erase_prospects(session, restored.vault, erasures, spared)
     # Without a converter, the saved indexes would match nobody in the restored data.
     if restored.index_converter is not None:
         _add_erased_indexes(session, erasures, restored.index_converter)
     _delete_applications(session, erasures)
 
 
-def _erase_members(session: Session, vault: Vault, erasures: Erasures) -> int:
+def _erase_members(session: Session, vault: Vault, erasures: Erasures, spared: set[str]) -> int:
     count = 0
     for member_id, (left_on, departure_reason) in erasures["members"].items():
         member = session.get(Member, UUID(member_id))
@@ -146,21 +170,21 @@ def _erase_members(session: Session, vault: Vault, erasures: Erasures) -> int:
         keep_officer_name(session, vault, member)
         if member.status == "member":
             if departure_reason is None:  # The member never left, and so was pseudonymised.
-                pseudonymise(session, load_tree(session), vault, member)
+                pseudonymise(session, load_tree(session), vault, member, spared=spared)
                 count += 1
                 continue
             repeat_departure(session, member, date.fromisoformat(left_on), departure_reason)
-        erased = erase_member(session, vault, member, allow_all_units)
+        erased = erase_member(session, vault, member, allow_all_units, spared)
         if erased.has_changed:
             count += 1
     return count
 
 
-def _erase_prospects(session: Session, vault: Vault, erasures: Erasures) -> int:
+def _erase_prospects(session: Session, vault: Vault, erasures: Erasures, spared: set[str]) -> int:
     stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
     ids = set(stored) & set(map(UUID, erasures["prospects"]))
     for prospect_id in ids:
-        erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
+        erase_prospect(session, vault, session.get_one(Prospect, prospect_id), spared)
     return len(ids)
 
 

@@ -5,7 +5,7 @@ blanked. It is found by its `member_id` or, if it never matched a member, by the
 `index_row` gave it. An import's `who_unit` is the unit of its uploader.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -79,7 +79,7 @@ def in_running_import_condition(session: Session, tree: Tree) -> ColumnElement[b
     return Member.unit.in_(units) | running_rows.exists()
 
 
-def erase_files(session: Session, member: Member) -> None:
+def erase_files(session: Session, member: Member, spared: Container[str]) -> None:
     """Mark uploads that may contain the member for deletion. Call before `erase_import_rows`."""
     tree = load_tree(session)
     token_unit = caller_unit()
@@ -87,6 +87,8 @@ def erase_files(session: Session, member: Member) -> None:
     possible_import_condition = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
     query = select(Import).where(possible_import_condition).with_for_update()
     for upload in session.scalars(query).all():
+        if str(upload.id) in spared:
+            continue
         # An erasure in one branch must not stop an import that head office is preparing.
         is_callers_import = token_unit is None or tree.within(upload.who_unit or "", token_unit)
         upload.mark_file_for_erasure(may_stop=is_callers_import)

@@ -6,7 +6,7 @@ other services erase their own data. The member's row stays, without anything pe
 `erase_automatically` does the same for a batch of members whose retention period has passed.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
@@ -132,7 +132,11 @@ class ErasedProspectResponse:
 
 
 def erase_member(
-    session: Session, vault: Vault, member: Member, can_access: UnitAccessCheck
+    session: Session,
+    vault: Vault,
+    member: Member,
+    can_access: UnitAccessCheck,
+    spared: Container[str] = (),
 ) -> Updated[Member]:
     """Erase the personal data of a former member and of their merged duplicates.
 
@@ -152,7 +156,7 @@ def erase_member(
     if _must_wait(session, member):
         _store_request(session, member, can_access)
         return Updated(member, has_changed=False)
-    has_changed = erase_records(session, vault, member, can_access)
+    has_changed = erase_records(session, vault, member, can_access, spared)
     if has_changed:
         record(session, "member_erased", member.unit, [member.id])
     return Updated(member, has_changed=has_changed)
@@ -182,20 +186,25 @@ def _store_request(session: Session, member: Member, can_access: UnitAccessCheck
 
 
 def erase_records(
-    session: Session, vault: Vault, member: Member, can_access: UnitAccessCheck
+    session: Session,
+    vault: Vault,
+    member: Member,
+    can_access: UnitAccessCheck,
+    spared: Container[str] = (),
 ) -> bool:
     """Erase a locked member and their merged duplicates. Returns False if already erased.
 
     Prospects and units' contact addresses that have the member's details are erased only in the
-    units that `can_access` allows.
+    units that `can_access` allows. No copy of the member's details is erased whose id is in
+    `spared`, which a restore uses to leave what the original erasure left.
     """
-    records = _begin_erasure(session, member, can_access)
+    records = _begin_erasure(session, member, lambda unit: can_access(unit) and unit not in spared)
     for member_record in records:
-        delete_same_person(session, member_record.id, can_access)
-        erase_applications(session, vault, member_record)
-        erase_signatures(session, vault, member_record)
-        erase_unmatched_nominations(session, vault, member_record)
-        erase_files(session, member_record)
+        delete_same_person(session, member_record.id, can_access, spared)
+        erase_applications(session, vault, member_record, spared)
+        erase_signatures(session, vault, member_record, spared)
+        erase_unmatched_nominations(session, vault, member_record, spared)
+        erase_files(session, member_record, spared)
     _finish_erasure(session, load_tree(session), records)
     return bool(records)
 
@@ -253,12 +262,14 @@ def _finish_erasure(session: Session, tree: Tree, records: Sequence[Member]) -> 
     outbox.append(session, *(MemberErased(member_id=member_id) for member_id in ids))
 
 
-def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
+def erase_prospect(
+    session: Session, vault: Vault, prospect: Prospect, spared: Container[str] = ()
+) -> None:
     """Erase a prospect who has not joined. First take `lock_identities` and lock the prospect."""
     prospect.check_not_joined()
     if prospect.status not in (DELETED, WITHDRAWN):
-        erase_applications(session, vault, prospect)
-        erase_signatures(session, vault, prospect)
+        erase_applications(session, vault, prospect, spared)
+        erase_signatures(session, vault, prospect, spared)
         delete_prospect(session, prospect.id)
         erase_from_changes(session, without_members(session, [prospect.id]))
         # The audit entry names no person, so it has None in place of an id.

@@ -6,6 +6,7 @@ member under the old id. Events name the new record only later, for example when
 """
 
 import secrets
+from collections.abc import Container
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
@@ -71,7 +72,12 @@ def describe_code_name(vault: Vault, member: Member) -> CodeNameResponse:
 
 
 def pseudonymise(
-    session: Session, tree: Tree, vault: Vault, member: Member, record_id: UUID | None = None
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    member: Member,
+    record_id: UUID | None = None,
+    spared: Container[str] = (),
 ) -> CodeNameResponse:
     """Pseudonymise a current member: erase them, and add a record with a code name.
 
@@ -90,7 +96,7 @@ def pseudonymise(
     erase_officer_names(session, ids)
     end_roles_and_mentorships(session, member.id, clock.today())
     branch = _count_in_branch(session, tree, member)
-    erase_records(session, vault, member, can_access=partial(_is_in_callers_units, tree))
+    erase_records(session, vault, member, partial(_is_in_callers_units, tree), spared)
     # Move the erased records out of the branch, so that its officers cannot read them any more.
     session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
     record(session, "member_pseudonymised", branch, [None])

@@ -8,7 +8,7 @@ and the last name select the similar names, and each of those is then decrypted 
 Nora Norén, the first step also finds "Nora Norell", and the second step rejects it.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Container, Mapping
 from uuid import UUID
 
 from sqlalchemy import (
@@ -59,7 +59,9 @@ def erase_nominations(session: Session, *member_ids: UUID) -> None:
     session.execute(delete(Nomination).where(_made_by_or_matched_to_condition(*member_ids)))
 
 
-def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) -> None:
+def erase_unmatched_nominations(
+    session: Session, vault: Vault, member: Member, spared: Container[str] = ()
+) -> None:
     """Delete the unmatched nominations whose first and last name are both in the member's name.
 
     Deleting reveals nothing, so this finds more than an export does. Erasing Nora Norén also
@@ -72,7 +74,7 @@ def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) 
         typed_names = vault.decrypt_as(NominationContent, nomination.content)["name"].split()
         first_name_fits = words_of_name(typed_names[0]) & own_words
         last_name_fits = words_of_name(typed_names[-1]) & own_words
-        if first_name_fits and last_name_fits:
+        if first_name_fits and last_name_fits and str(nomination.id) not in spared:
             session.execute(delete(Nomination).filter_by(id=nomination.id))
 
 

@@ -1,5 +1,6 @@
 """How a restore repeats removals when it fails, is repeated or undone, or finds damaged data."""
 
+from contextlib import closing
 from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
@@ -12,10 +13,12 @@ from sqlalchemy.orm import Session
 
 from infra.config import SERVICES
 from infra.config.secrets import TOKEN_FILE
+from infra.database import Database
 from infra.domain.pictures import Owner, Picture, delete_picture, store_picture
 from infra.events.feed_table import FeedHead
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
+from infra.security import context
 from infra.validation.schema import not_none
 from samtal.backup import restore
 from samtal.installation.preflight import UNFINISHED_RESTORE
@@ -25,18 +28,23 @@ from services.access.members.owners import sync_suspensions
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.access.webhooks.models import Webhook
 from services.mail.preferences.preferences import Choice, MergedPerson, save_preferences
+from services.membership.importing.models import Import
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
+from services.membership.joining.petitions.models import Signature
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access, log_access
 from services.membership.member_details.contact_flags import OptOut, find_opted_out, record_opt_outs
+from services.membership.member_details.index_keys import Vaults
 from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import allow_all_units
 from services.membership.member_details.vault import BlindIndex, Vault
+from services.membership.organisation.contact_addresses import ContactAddress, set_contact_address
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.affected_people import find_gaps
-from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.erasure import erase_automatically, erase_member, erase_prospect
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.admissions import approve
 from services.membership.register.departure_undo import void_departure
@@ -51,6 +59,9 @@ from services.membership.roles.models import HeldRole
 from tests.membership.factories.held_roles import role_request
 from tests.membership.factories.members import apply_units, join_request
 from tests.membership.factories.officers import acting_as
+from tests.membership.factories.petitions import PetitionDrive
+from tests.membership.factories.uploads import Upload, line
+from tests.membership.joining.applicants import ASA, Form, leave, register
 from tests.samtal.backup.installation import (
     BRANCH,
     CIPHER,
@@ -448,6 +459,60 @@ def test_member_is_pseudonymised_again(samtal: Installation, tmp_path: Path) -> 
         (stored,) = (member for member in session.scalars(select(Member)) if member.personal)
         assert stored.has_code_name is True
         assert stored.unit == "1280"
+
+
+def list_copies(session: Session) -> dict[str, list[Any]]:
+    """Return the records that still have a copy of somebody's details."""
+    queries = {
+        "prospects": select(Prospect.unit).where(Prospect.personal.is_not(None)),
+        "applications": select(Application.unit).where(Application.personal.is_not(None)),
+        "signatures": select(Signature.counted_in),
+        "addresses": select(ContactAddress.id),
+        "uploads": select(Import.unit).filter_by(is_file_marked_for_deletion=False),
+    }
+    return {name: sorted(session.scalars(query)) for name, query in queries.items()}
+
+
+@pytest.mark.parametrize(
+    ("erasure", "signatures"),
+    [("automatic", 2), ("member", 1), ("pseudonymisation", 1), ("prospect", 1), ("party", 0)],
+)
+def test_erasure_is_repeated_with_the_reach_that_it_had(
+    samtal: Installation, tmp_path: Path, erasure: str, signatures: int
+) -> None:
+    with closing(Database(f"sqlite:///{samtal.home}/membership.db", "membership")) as database:
+        # The restore finds copies only by the installation's own index key.
+        vault = Vaults(CIPHER).open(database)
+        Upload(database, vault, line("1"))
+    with transaction(samtal, "membership") as session:
+        member_id = register(session, vault).id
+        if erasure != "pseudonymisation":
+            leave(session, member_id)
+        for unit in (BRANCH, "1281"):
+            PetitionDrive(session, vault, unit).sign(may_contact=True)
+            Form(session, vault, unit=unit)
+            set_contact_address(session, lock_tree(session), vault, unit, ASA["email"])
+    samtal.samtal("backup", tmp_path / "later")
+    eraser = context.NOTHING.of("a system", "SE" if erasure == "party" else BRANCH, None, ())
+    with context.use_context(eraser), transaction(samtal, "membership") as session:
+        tree, member = lock_tree(session), session.get_one(Member, member_id)
+        if erasure == "automatic":
+            erase_automatically(session, tree, [member])
+        elif erasure == "pseudonymisation":
+            pseudonymise(session, tree, vault, member)
+        elif erasure == "prospect":
+            prospect = session.scalars(select(Prospect).filter_by(unit=BRANCH)).one()
+            erase_prospect(session, vault, prospect)
+        else:
+            erase_member(session, vault, member, lambda unit: tree.within(unit, eraser.unit or ""))
+        left = list_copies(session)
+    assert len(left["signatures"]) == signatures
+
+    samtal.samtal("restore", "--replace", tmp_path / "later")
+
+    with transaction(samtal, "membership") as session:
+        assert list_copies(session) == left
+        assert (session.get_one(Member, member_id).status == "erased") == (erasure != "prospect")
 
 
 def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_path: Path) -> None:

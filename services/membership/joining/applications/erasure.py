@@ -1,6 +1,8 @@
 """Finds the public forms that a person has sent, and erases their joining forms."""
 
-from sqlalchemy import ColumnElement, false, update
+from collections.abc import Container
+
+from sqlalchemy import ColumnElement, false, select, update
 from sqlalchemy.orm import Session
 
 from infra.database.queries import subtree_condition
@@ -30,7 +32,9 @@ def same_sender_condition(
     return (form.email_index == person.email_index) & same_name_condition
 
 
-def erase_applications(session: Session, vault: Vault, person: Member | Prospect) -> None:
+def erase_applications(
+    session: Session, vault: Vault, person: Member | Prospect, spared: Container[str] = ()
+) -> None:
     """Erase the personal data in the joining forms that have the person's e-mail and first name.
 
     The name must match because relatives share e-mail addresses. Forms outside the caller's units
@@ -40,13 +44,16 @@ def erase_applications(session: Session, vault: Vault, person: Member | Prospect
     # A new member gets the id of their form. A form that used a proof keeps its details after the
     # person has joined, so find it by that id too, in case their name or e-mail has changed since.
     joined_by_condition = (Application.id == person.id) & Application.used_proof
-    forms = update(Application).where(same_sender_condition(vault, person) | joined_by_condition)
+    forms = select(Application.id).where(same_sender_condition(vault, person) | joined_by_condition)
     if callers_unit := caller_unit():
         forms = forms.where(subtree_condition(Application.unit, load_tree(session), callers_unit))
+    ids = [form_id for form_id in session.scalars(forms) if str(form_id) not in spared]
     # The rows stay for a day, because the daily limits count them. Registrars do not see an
     # unconfirmed form, and nobody can confirm a form whose attempts at the code are used up.
     session.execute(
-        forms.values(
+        update(Application)
+        .where(Application.id.in_(ids))
+        .values(
             personal=None,
             email_index=None,
             first_name_index=None,

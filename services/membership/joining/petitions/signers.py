@@ -1,6 +1,6 @@
 """Lists, exports and deletes the personal details of people who have signed a petition."""
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from datetime import datetime
 from uuid import UUID
 
@@ -107,7 +107,9 @@ def delete_expired_signatures(session: Session) -> bool:
     return len(ids) == DELETE_BATCH_SIZE
 
 
-def erase_signatures(session: Session, vault: Vault, person: Member | Prospect) -> None:
+def erase_signatures(
+    session: Session, vault: Vault, person: Member | Prospect, spared: Container[str] = ()
+) -> None:
     """Delete a person's signatures on the petitions of the caller's units.
 
     Signature counts are not reduced. Otherwise an officer could register a fake member with
@@ -116,7 +118,9 @@ def erase_signatures(session: Session, vault: Vault, person: Member | Prospect) 
     reached_condition = subtree_condition(Petition.unit, load_tree(session), caller_unit() or ROOT)
     sender_condition = same_sender_condition(vault, person, Signature)
     petitions = select(Petition.id).where(reached_condition)
-    session.execute(delete(Signature).where(sender_condition, Signature.petition_id.in_(petitions)))
+    found = select(Signature.id).where(sender_condition, Signature.petition_id.in_(petitions))
+    ids = [found_id for found_id in session.scalars(found) if str(found_id) not in spared]
+    session.execute(delete(Signature).where(Signature.id.in_(ids)))
 
 
 def export_signatures(

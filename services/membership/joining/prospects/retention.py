@@ -1,6 +1,6 @@
 """Deletes expired prospects, and erases or exports members' prospect records."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Container, Mapping
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -81,7 +81,9 @@ def erase_prospects(session: Session, *member_ids: UUID) -> None:
         _erase(session, prospect_ids)
 
 
-def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccessCheck) -> None:
+def delete_same_person(
+    session: Session, member_id: UUID, can_access: UnitAccessCheck, spared: Container[str] = ()
+) -> None:
     """Delete prospects in the caller's units who are the same person as the member.
 
     The list of people to contact hides prospects who match a member. Without this deletion, they
@@ -94,7 +96,8 @@ def delete_same_person(session: Session, member_id: UUID, can_access: UnitAccess
         (Prospect.email_index == email) | (Prospect.phone_index == phone),
         same_as_member_condition(Member.id == member_id),
     )
-    prospects = [row.id for row in session.execute(query) if can_access(row.unit)]
+    rows = session.execute(query)
+    prospects = [row.id for row in rows if can_access(row.unit) and str(row.id) not in spared]
     _erase(session, prospects, status=DELETED)
 
 

@@ -5,9 +5,9 @@ more than MAX_LEAP ahead of it, the clock has leapt, and the service's jobs wait
 leap ends when the clock is put right, when the service has run for HOLD with the new time, or when
 the operator runs `samtal confirm-clock`. For example, with the trusted time 1 March 2027:
 
-    1 April 2027      The machine was off for a month. The clock is trusted at once.
-    1 April 2030      A leap. The jobs wait.
-    2 April 2027      The clock has been put right, and the jobs run.
+    2 March 2027      The machine was off for a day. The clock is trusted at once.
+    2 April 2027      A leap. The jobs wait.
+    3 March 2027      The clock has been put right, and the jobs run.
     2 October 2028    A leap, although the clock is right. The jobs wait.
     5 October 2028    The new time has held, so it is trusted, and the jobs run.
 
@@ -17,15 +17,18 @@ after HOLD, or else putting that clock right would look like a leap.
 
 from datetime import datetime, timedelta
 
-from sqlalchemy import ColumnElement, column, exists, select, table, update
+from sqlalchemy import ColumnElement, column, exists, false, select, table, update
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.database.columns import Base, UtcDateTime
 from infra.database.engine import BACKGROUND, UNCHANGED, Database
 from infra.localisation import clock
 
-MAX_LEAP = timedelta(days=40)
-"""The longest stop after which the clock is trusted at once."""
+MAX_LEAP = timedelta(days=2)
+"""The longest stop after which the clock is trusted at once.
+
+It is far shorter than the waits in which a mistake can be undone, such as an erasure's 14 days.
+"""
 
 HOLD = timedelta(days=3)
 """For how long a service must run with a doubted clock. It lasts an operator's weekend off."""
@@ -107,11 +110,13 @@ def trusted_now(session: Session) -> datetime:
     return stored.trusted_at if stored.has_leapt(now) else now
 
 
-def before_leap_condition(instant: Instant) -> ColumnElement[bool]:
+def before_leap_condition(session: Session, instant: Instant) -> ColumnElement[bool]:
     """SQL condition: the clock has leapt, and the instant is from before that leap."""
-    limit = clock.now() - MAX_LEAP
-    # The margin covers the time by which a retry can lie ahead of the trusted time.
-    return exists().where(TrustedTime.trusted_at < limit) & (instant < limit + clock.MAX_AHEAD)
+    stored = read(session)
+    if not stored.has_leapt(clock.now()):
+        return false()
+    # Whatever was dated since the leap is later than this, and a retry from before it is earlier.
+    return instant <= stored.trusted_at + MAX_LEAP
 
 
 def misdated_condition(instant: Instant) -> ColumnElement[bool]:

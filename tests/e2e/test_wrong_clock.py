@@ -86,7 +86,7 @@ def test_leap_destroys_nothing_until_the_clock_is_confirmed(tmp_path: Path) -> N
     stored = Stored(system, None)
     before = {service: stored.of(service) for service in SERVICES}
 
-    with running_later(tmp_path, YEARS) as system:
+    with running_later(tmp_path, timedelta(days=31)) as system:
         wait_until_jobs_are_postponed(system)
         report = operate(system.running["access"], "doctor", ok=None).stdout
         assert f"to {clock.today()}, so nothing is erased" in report
@@ -97,8 +97,7 @@ def test_leap_destroys_nothing_until_the_clock_is_confirmed(tmp_path: Path) -> N
         for table, rows in stored.of(service).items():
             assert rows >= before[service][table], f"{service} lost rows of {table}"
 
-    with running_later(tmp_path, timedelta(days=31)) as system:
-        eventually(lambda: is_closed(tmp_path), "a month's stop is caught up with")
+    with running_later(tmp_path, timedelta(days=1)) as system:
         assert "leapt" not in operate(system.running["access"], "doctor", ok=None).stdout
     assert not is_erased(tmp_path)
 
@@ -111,3 +110,4 @@ def test_leap_destroys_nothing_until_the_clock_is_confirmed(tmp_path: Path) -> N
         )
     with running_later(tmp_path, YEARS):
         eventually(lambda: is_erased(tmp_path), "the former member is erased")
+        eventually(lambda: is_closed(tmp_path), "the consultation is closed")

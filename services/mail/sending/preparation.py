@@ -53,7 +53,7 @@ def find_due_messages(session: Session) -> Sequence[Message]:
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
     # A leap of the clock must not send a scheduled message early.
     query = query.where(
-        not_skipped_condition(Message.id), ~before_leap_condition(Message.created_at)
+        not_skipped_condition(Message.id), ~before_leap_condition(session, Message.created_at)
     )
     return session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
 

@@ -35,9 +35,9 @@ def stop_message(session: Session, message: Message) -> None:
 def pause_messages(database: Database, lookups: Lookups) -> None:
     waiting = select(Delivery.message_id).filter_by(state="waiting")
     query = select(Message).where(~Message.is_prepared | Message.id.in_(waiting))
-    # After a leap of the clock, every author's term would seem to have expired.
-    query = query.where(~before_leap_condition(Message.created_at))
     with database.read_only() as session:
+        # After a leap of the clock, every author's term would seem to have expired.
+        query = query.where(~before_leap_condition(session, Message.created_at))
         messages = session.scalars(query.where(BY_OFFICERS_CONDITION)).all()
     for message in skip_failed_records(messages, Message.id, lambda message: message.id):
         pause_if_unauthorised(database, lookups, message)

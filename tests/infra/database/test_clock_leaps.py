@@ -50,9 +50,16 @@ def machine(database: Database) -> Iterator[Machine]:
         yield Machine(database, traveller)
 
 
-def test_stops_of_a_month_are_trusted_at_once(machine: Machine) -> None:
-    assert not machine.waits_at(31 * DAY)
-    assert not machine.waits_at(62 * DAY)
+def test_stops_of_two_days_are_trusted_at_once(machine: Machine) -> None:
+    assert not machine.waits_at(2 * DAY)
+    assert not machine.waits_at(4 * DAY)
+
+
+@pytest.mark.parametrize("days", [3, 15, 31])
+def test_clock_that_is_days_or_weeks_ahead_is_not_trusted(machine: Machine, days: int) -> None:
+    assert machine.waits_at(days * DAY)
+    with machine.database.read_only() as session:
+        assert trusted_now(session) == START
 
 
 def test_jobs_wait_until_the_clock_is_put_right(machine: Machine) -> None:
@@ -65,8 +72,8 @@ def test_jobs_wait_until_the_clock_is_put_right(machine: Machine) -> None:
 
 def test_new_time_is_trusted_once_it_has_held_even_across_a_stop(machine: Machine) -> None:
     assert machine.waits_after_running(1.5 * YEAR, HOLD - HOUR)
-    assert machine.waits_at(1.5 * YEAR + 10 * DAY), "the time of a stop does not count"
-    assert not machine.waits_at(1.5 * YEAR + 10 * DAY + HOUR)
+    assert machine.waits_at(1.5 * YEAR + HOLD + DAY), "the time of a stop does not count"
+    assert not machine.waits_at(1.5 * YEAR + HOLD + DAY + HOUR)
 
 
 def test_another_leap_begins_the_wait_again(machine: Machine) -> None:

@@ -8,12 +8,14 @@ import time_machine
 from sqlalchemy import select
 
 from infra.config.mail_settings import Quota
+from infra.database import clock_leaps
 from infra.localisation import clock
 from services.mail.messages.models import Message, new_message
 from services.mail.messages.priorities import BULK
 from services.mail.sending import quota
 from services.mail.sending.misdated_mail import redate_mail
 from services.mail.sending.preparation import find_due_messages
+from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
 from tests.mail.harness import MailHarness
 
 pytestmark = pytest.mark.slow
@@ -32,6 +34,25 @@ def test_queued_mail_waits_out_a_leap_while_new_mail_is_sent(
     assert len(smtp.received(person.email)) == 1
     mail_harness.send()
     assert len(smtp.received(person.email)) == 2
+
+
+def test_after_a_stop_of_three_days_new_mail_goes_at_once_and_the_rest_by_itself(
+    mail_harness: MailHarness, smtp
+) -> None:
+    person = mail_harness.person()
+    mail_harness.write()
+    with time_machine.travel(clock.now() + timedelta(days=3), tick=False) as traveller:
+        clock_leaps.watch_clock(mail_harness.database)
+        queue_sign_in_mail(mail_harness, person)
+        mail_harness.write()
+        mail_harness.send()
+        assert len(smtp.received(person.email)) == 2
+
+        for _ in range(clock_leaps.HOLD // timedelta(hours=1)):
+            traveller.shift(timedelta(hours=1))
+            clock_leaps.watch_clock(mail_harness.database)
+        mail_harness.send()
+        assert len(smtp.received(person.email)) == 3
 
 
 def test_scheduled_message_keeps_its_time(mail_harness: MailHarness) -> None:

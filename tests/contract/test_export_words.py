@@ -25,6 +25,7 @@ from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member_fields import PERSONAL_FIELDS, UPDATABLE_COLUMNS
 from services.membership.register.address_check import APPOINTING
 from services.membership.register.fee_system.changes import PLAIN_FIELDS
+from services.membership.register.merging.comparison_log import NEUTRAL_PURPOSE
 from services.membership.register.merging.entrypoints import COMPARISON_PURPOSE
 from services.membership.roles.events import SPHERES
 from services.membership.welcome import calls
@@ -73,6 +74,7 @@ def test_every_detail_whose_change_is_noted_has_a_label() -> None:
     [
         APPOINTING,
         COMPARISON_PURPOSE,
+        NEUTRAL_PURPOSE,
         REGISTERING,
         affected_people.PURPOSE,
         chunks.PURPOSE,

@@ -1,12 +1,16 @@
 """Tests which members can see in their access log that they were listed as duplicates."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import select
 
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.member_details.access_log import Access
+from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.merging.comparison_log import log_comparison
+from services.membership.register.merging.comparison_log import log_comparison, log_preview
 from services.membership.register.merging.duplicates import PairResponse
 from tests.membership.factories.changes import Changes
 
@@ -32,3 +36,20 @@ def test_districts_listing_is_withheld_unless_the_pair_is_in_one_unit(
 
         entries = select(Access.is_withheld).filter_by(what="duplicate")
         assert session.scalars(entries).all() == [is_withheld, is_withheld]
+
+
+@pytest.mark.parametrize(("days_ago", "is_seen"), [(0, True), (1, False)])
+def test_preview_is_never_shown_to_an_unconfirmed_or_newer_record(
+    database: Database, vault: Vault, days_ago: int, is_seen: bool
+) -> None:
+    joined_on = clock.today() - timedelta(days=days_ago)
+    unconfirmed = Changes(database, vault).join(unit="1281", joined_on=joined_on)
+    confirmed = Changes(database, vault).join(unit="1280")
+    pair = PairResponse(first=unconfirmed, second=confirmed, reasons=["email"])
+
+    with database.transaction() as session:
+        session.get_one(Member, unconfirmed).confirmed_at = None
+        log_preview(session, who="a registrar", pair=pair, unit="skane", purpose="Duplicates")
+
+        entries = dict(session.execute(select(Access.member_id, Access.is_withheld)).all())
+        assert entries == {unconfirmed: True, confirmed: not is_seen}

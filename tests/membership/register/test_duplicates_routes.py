@@ -130,16 +130,23 @@ def test_higher_unit_cannot_compare_unseen_within_one_branch(membership: Client)
     assert [entry["is_withheld"] for log in logs for entry in log] == [False, False]
 
 
-def test_comparing_across_branches_is_withheld_from_both_members(membership: Client) -> None:
+def test_comparing_across_branches_is_withheld_only_from_the_newer_record(
+    membership: Client,
+) -> None:
     same = {"email": "granne@example.se", "personal_number": None}
-    first, second = sorted(post_person(membership, unit=u, **same)["id"] for u in ("0880", "0881"))
+    older = post_person(membership, unit="0880", **same)["id"]
+    # Whoever invents a member can make the record look old.
+    invented = {"id": "00000000-0000-4000-8000-000000000881", "joined_on": "2001-01-01"}
+    newer = post_person(membership, unit="0881", **same, **invented)["id"]
+    first, second = sorted((older, newer))
     path = f"/duplicates/preview?first={first}&second={second}"
 
     pair = membership.get(f"{path}&unit=SE", purpose="Jämföra")
 
     assert [member["personal"]["email"] for member in pair["members"]] == [same["email"]] * 2
-    logs = (membership.access_log(member_id) for member_id in (first, second))
-    assert [entry["is_withheld"] for log in logs for entry in log] == [True, True]
+    [seen], [hidden] = (membership.access_log(member_id) for member_id in (older, newer))
+    assert [seen["is_withheld"], hidden["is_withheld"]] == [False, True]
+    assert (seen["what"], seen["purpose"]) == ("read", "Correction of details")
     assert membership.get(f"{path}&unit=0880", purpose="Jämföra")["members"] == []
     assert membership.send("GET", f"{path}&unit=SE").status_code == 422
 

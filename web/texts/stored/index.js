@@ -21,6 +21,7 @@ const SAMTALS_PURPOSES = [
   "purpose.new_prospect",
   "purpose.breach",
   "purpose.duplicate_check",
+  "purpose.correction",
   "purpose.setup",
   "purpose.import_rows",
 ];

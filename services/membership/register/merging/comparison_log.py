@@ -1,14 +1,19 @@
 """Writes the access log entry for members who were listed as possible duplicates."""
 
 from collections.abc import Collection
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.localisation import clock
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
 from services.membership.register.merging.duplicates import PairResponse
+
+NEUTRAL_PURPOSE = "Correction of details"
+"""The purpose of a visible entry that must not tell the member of a similar record."""
 
 
 def log_comparison(
@@ -31,15 +36,40 @@ def log_comparison(
     For example, the district lists a pair. If both are in Malmö, both see the entry. If one is in
     Malmö and one in Lund, neither does. If Malmö makes the list, its own members always see it.
     """
-    query = select(Member.id, Member.unit, Member.confirmed_at).where(Member.id.in_(members))
+    ids = {*members, *(member_id for pair in pairs for member_id in (pair.first, pair.second))}
+    query = select(Member.id, Member.unit, Member.confirmed_at).where(Member.id.in_(ids))
     rows = {row.id: row for row in session.execute(query)}
     in_listed_unit = {member_id for member_id, row in rows.items() if row.unit == unit}
     paired_in_own_unit = set()
     for pair in pairs:
         if rows[pair.first].unit == rows[pair.second].unit:
             paired_in_own_unit |= {pair.first, pair.second}
-    may_be_told = in_listed_unit | paired_in_own_unit
+    may_be_told = (in_listed_unit | paired_in_own_unit) & set(members)
     told = {member_id for member_id in may_be_told if rows[member_id].confirmed_at}
     log_access(session, who=who, members=told, purpose=purpose, what=what)
     others = set(members) - told
     log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)
+
+
+def log_preview(session: Session, *, who: str, pair: PairResponse, unit: str, purpose: str) -> None:
+    """Record that an officer has seen all the details of a listed pair.
+
+    An officer could invent a member who resembles Vera, in order to read her details. So the older
+    record gets an ordinary reading, if it is confirmed. The newer record may be that of a stranger
+    who wants to find out whether Vera is a member, and gets the entry of `log_comparison`.
+    """
+    members = [session.get_one(Member, member_id) for member_id in (pair.first, pair.second)]
+    older = min(members, key=_registration_order)
+    told = {older.id} if older.confirmed_at else set()
+    log_access(session, who=who, members=told, purpose=NEUTRAL_PURPOSE, what="read")
+    others = {pair.first, pair.second} - told
+    log_comparison(
+        session, who=who, members=others, pairs=[pair], unit=unit, purpose=purpose, what="list"
+    )
+
+
+def _registration_order(member: Member) -> tuple[date, datetime]:
+    # An officer chooses the id and `joined_on` of a member whom they register, but not this time.
+    if member.confirmed_at:
+        return clock.day_of(member.confirmed_at), member.confirmed_at
+    return member.joined_on, clock.now()

@@ -89,19 +89,14 @@ class MergingEntrypoints(EntrypointsBase):
             first, second = (self.get_reachable(session, Member, member_id) for member_id in ids)
             self.member_view(session, headers.purpose).log(set(ids), "read")
             return previews.preview_merges(vault, first, second)
-        # The pair is Samtal's suggestion, so its log entries are hidden as those of the list are.
+        # The pair is Samtal's suggestion, so its log entries must not reveal the other record.
         listed = PairsQuery(unit=query.unit, first=query.first, second=query.second)
         rows = duplicates.list_duplicates(session, tree, listed).items
         if not rows:
             return previews.MergePreviews(members=[], merges=[])
-        comparison_log.log_comparison(
-            session,
-            who=self.caller.subject,
-            members=ids,
-            pairs=duplicates.describe_pairs(session, None, rows),
-            unit=query.unit,
-            purpose=headers.purpose,
-            what="list",
+        [pair] = duplicates.describe_pairs(session, None, rows)
+        comparison_log.log_preview(
+            session, who=self.caller.subject, pair=pair, unit=query.unit, purpose=headers.purpose
         )
         first, second = (session.get_one(Member, member_id) for member_id in ids)
         return previews.preview_merges(vault, first, second)

@@ -29,6 +29,8 @@ await loadStyles(new URL("duplicates.css", import.meta.url));
 
 /** Members can see a log of who has read their details, and why. This is the reason that it gives. */
 export const DUPLICATES_PURPOSE = storedText("purpose.duplicates");
+/** The members may see the comparison in their logs, so its purpose does not tell them of a similar record. */
+const COMPARISON_PURPOSE = storedText("purpose.correction");
 
 /** @typedef {Membership["ComparedMember"]} Member */
 /** @typedef {Membership["MergePreviews"]} Previews */
@@ -136,7 +138,7 @@ function whyUnmergeable({ members, merges }) {
  */
 export async function compareAndMerge(first, second, unit) {
   const previews = createStaticResource(() =>
-    get("/membership/duplicates/preview", { query: { first, second, unit }, purpose: DUPLICATES_PURPOSE }),
+    get("/membership/duplicates/preview", { query: { first, second, unit }, purpose: COMPARISON_PURPOSE }),
   );
   /** The form is shown only once the previews have loaded. */
   const loaded = () => /** @type {Previews} */ (previews.value);

@@ -1,7 +1,8 @@
 /** What the browser remembers about the visitor of the public pages, and how it forgets a person who is done. */
 
-const HALF_HOUR_MS = 30 * 60_000;
-const DAY_MS = 24 * 60 * 60_000;
+const MINUTE_MS = 60_000;
+const HALF_HOUR_MS = 30 * MINUTE_MS;
+const DAY_MS = 24 * 60 * MINUTE_MS;
 const MONTH_MS = 30 * DAY_MS;
 
 /**
@@ -12,18 +13,18 @@ export const GENERATION_KEY = "visitor_turn";
 const readGeneration = () => Number(attempt(() => localStorage.getItem(GENERATION_KEY)) ?? 0);
 
 /**
- * A stored value that expires. If the browser blocks storage, it lasts as long as the page.
+ * A value that expires. Without a storage, or if the browser blocks it, the value lasts as long as the page.
  * @template Value
  */
 export class Memory {
   /**
-   * The copy that is used if storage is blocked.
+   * The copy that is used without a storage.
    * @type {string | null}
    */
   json = null;
 
   /**
-   * @param {"localStorage" | "sessionStorage"} storage
+   * @param {"localStorage" | "sessionStorage" | null} storage
    * @param {string} key
    */
   constructor(storage, key, lifetimeMs = HALF_HOUR_MS) {
@@ -37,9 +38,10 @@ export class Memory {
    * @returns {Value | null}
    */
   read() {
-    const json = attempt(() => window[this.storage].getItem(this.key), this.json);
+    const { storage, key } = this;
+    const json = storage ? attempt(() => window[storage].getItem(key), this.json) : this.json;
     const { value = null, until = 0, turn = 0 } = JSON.parse(json ?? "{}");
-    const isForgotten = this.storage === "sessionStorage" && turn !== readGeneration();
+    const isForgotten = storage !== "localStorage" && turn !== readGeneration();
     if (Date.now() < until && !isForgotten) return value;
     this.write(null);
     return null;
@@ -53,7 +55,8 @@ export class Memory {
     const json =
       value === null ? null : JSON.stringify({ value, until: Date.now() + this.lifetimeMs, turn: readGeneration() });
     this.json = json;
-    attempt(() => (json ? window[this.storage].setItem(this.key, json) : window[this.storage].removeItem(this.key)));
+    const { storage, key } = this;
+    if (storage) attempt(() => (json ? window[storage].setItem(key, json) : window[storage].removeItem(key)));
     return value;
   }
 }
@@ -73,21 +76,52 @@ export function attempt(use, fallback) {
 /** @typedef {{name: string, email: string | null, phone?: string | null | undefined}} Person */
 /**
  * A person who has entered a mailed code. `proof` is the server's token that spares their next form a new code.
- * `form` is the petition's id or "joining", and `at` is when that form was confirmed.
- * @typedef {Person & {proof: string, form: string, at: number}} Confirmed
+ * `form` is the petition's id or "joining".
+ * @typedef {Person & {proof: string, form: string}} Confirmed
  */
 
 /**
- * What was last typed in this tab.
+ * What was last typed. Only this page has it, because the next visitor may use the same browser and tab.
  * @type {Memory<Person>}
  */
-export const typed = new Memory("sessionStorage", "visitor");
+export const typed = new Memory(null, "visitor");
 
 /**
- * The e-mail address that this browser has confirmed. All tabs share it, since a mail's link opens a new one.
+ * The e-mail address that the visitor has confirmed. Only this page has it too.
  * @type {Memory<Confirmed>}
  */
-export const confirmed = new Memory("localStorage", "confirmed");
+export const confirmed = new Memory(null, "confirmed");
+
+/**
+ * `typed`, `confirmed` and `receipts` on their way to the next page.
+ * @type {Memory<[Person | null, Confirmed | null, Receipt[] | null]>}
+ */
+const carried = new Memory("sessionStorage", "carried", MINUTE_MS);
+
+/** Lets the next page use the visitor's details. Call it when they follow a link that a thank-you offers. */
+export function carryVisitor() {
+  carried.write([typed.read(), confirmed.read(), receipts.read()]);
+}
+
+/** Takes over the details that the previous page has carried here, and deletes them from the storage. */
+export function receiveVisitor() {
+  const [person = null, confirmation = null, sent = null] = carried.read() ?? [];
+  carried.write(null);
+  typed.write(person);
+  confirmed.write(confirmation);
+  receipts.write(sent);
+}
+
+export const CONFIRMED_KEY = "confirmed";
+
+/**
+ * Tells the other open tabs of a confirmation, by a `storage` event. Nothing stays in the storage.
+ * @param {Confirmed} confirmation
+ */
+export function announceConfirmed(confirmation) {
+  attempt(() => localStorage.setItem(CONFIRMED_KEY, JSON.stringify(confirmation)));
+  attempt(() => localStorage.removeItem(CONFIRMED_KEY));
+}
 
 /**
  * The token of the member whose link brought the visitor, who may join days later.
@@ -113,10 +147,16 @@ export const isSignedIn = new Memory("localStorage", "joined", 3 * MONTH_MS);
  */
 
 /**
- * What this tab has sent, the latest first. A receipt holds no name or number.
+ * What the visitor has sent, the latest first. Only this page has the receipts, whose tokens withdraw the requests.
  * @type {Memory<Receipt[]>}
  */
-export const receipts = new Memory("sessionStorage", "receipts", DAY_MS);
+export const receipts = new Memory(null, "receipts", DAY_MS);
+
+/**
+ * The ids of the activities for which this tab has sent a form.
+ * @type {Memory<string[]>}
+ */
+export const signedUp = new Memory("sessionStorage", "signed_up", DAY_MS);
 
 export const visitor = () => typed.read() ?? confirmed.read();
 
@@ -124,7 +164,6 @@ export const visitor = () => typed.read() ?? confirmed.read();
 export function forgetVisitor() {
   // The tab may also hold a user's token, or the draft of a mailing.
   attempt(() => sessionStorage.clear());
-  confirmed.write(null);
   via.write(null);
   attempt(() => localStorage.setItem(GENERATION_KEY, String(readGeneration() + 1)));
 }

@@ -6,13 +6,13 @@
  * 2. The server mails a `code`, and a link that has both the code and the server's own id of the submission, `form_id`.
  * 3. The visitor types the code here, or opens the link on any device. The browser sends the code with a token.
  *    That is the submission's token if this tab has it, and otherwise a new one, since the code is what proves the
- *    e-mail address. A new member is then signed in with that same token.
+ *    e-mail address. A new member can then sign in with that same token.
  * 4. The response has a `proof`. For half an hour, another form with the same e-mail address can send the proof, and
  *    then needs no code (`is_confirmed`).
  *
  * `stored` is what the browser remembers about the visitor. `stored.confirmed` has the latest proof, with its e-mail
- * address, form and time, and is shared by all tabs. `forms.x` sends `<form data-form="x">`, and `actions.x` handles a
- * button. A `unit` is the code of a local branch.
+ * address and form. `forms.x` sends `<form data-form="x">`, and `actions.x` handles a button. A `unit` is the code of a
+ * local branch.
  */
 
 import * as stored from "../api/visitor.js";
@@ -65,7 +65,6 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
  * @property {string} token
  * @property {string} [email] Missing if the form was sent from another tab or device.
  * @property {string} [requestId] A joiner's confirmation repeats this id, so that the log connects the two requests.
- * @property {number} at When it was sent, in milliseconds.
  */
 
 /**
@@ -116,7 +115,7 @@ forms.sign = async (form) => {
   const { is_confirmed } = await callApi("/membership/signatures", body);
   rememberVisitor({ name: request.name, email: request.email });
   if (is_confirmed) await thankSigner();
-  else askForCode({ token: body.token, email: request.email, at: Date.now() });
+  else askForCode({ token: body.token, email: request.email });
 };
 
 /**
@@ -128,7 +127,7 @@ function buildJoiningRequest(form) {
   const optional = (name) => textOf(form, name) || null;
   // A conversation with a volunteer at the door may have brought the visitor here.
   const source = stored.conversation.read() ? "conversation" : "digital";
-  // The tab keeps a receipt for each earlier sign-up or request for a call. Its token links that request to the joiner.
+  // The visitor has a receipt for each earlier sign-up or request for a call. Its token links that request to the joiner.
   const latestReceipt = stored.receipts.read()?.find(({ token }) => token);
   return {
     ...commonFields(form),
@@ -159,7 +158,7 @@ forms.join = async (form) => {
     rememberVisitor({ name, email, phone });
     // The response is the same for members and strangers, so that it does not reveal who is a member already.
     if (response.is_confirmed) thankJoiner(STEP.resultByMail, unit);
-    else askForCode({ token: body.token, email, requestId, at: Date.now() });
+    else askForCode({ token: body.token, email, requestId });
   } catch (error) {
     if (!hasErrorCode(error, "too_young")) throw error;
     await showTooYoung(unit);
@@ -188,14 +187,18 @@ function askForCode(submission) {
 }
 
 /**
- * Returns whether it worked. Somebody who cannot be signed in is a member all the same.
+ * Signs the new member in only when they ask for their own pages, because the device may be a stall's. If the token no
+ * longer works, they sign in with a mailed code.
  *
  * @param {string} token
  */
-async function signInNewMember(token) {
-  const session = await callApi("/access/sign-in/joining", { token }).catch(() => null);
-  if (session) stored.isSignedIn.write(true);
-  return Boolean(session);
+function offerOwnPages(token) {
+  actions.openOwnPages = async (button) => {
+    button.setAttribute("disabled", "");
+    const session = await callApi("/access/sign-in/joining", { token }).catch(() => null);
+    if (session) stored.isSignedIn.write(true);
+    location.assign(session ? "/me" : "/start?next=%2Fme");
+  };
 }
 
 /**
@@ -208,7 +211,7 @@ function rememberConfirmed(confirmed) {
   const earlierDetails = stored.visitor();
   // The response has no phone number, so the remembered number stays if it belongs to the same e-mail address.
   const phone = earlierDetails?.email === email ? earlierDetails.phone : null;
-  stored.confirmed.write({ ...confirmed, form: formKey, at: Date.now() });
+  stored.confirmed.write({ ...confirmed, form: formKey });
   rememberVisitor({ name, email, phone });
 }
 
@@ -222,14 +225,17 @@ async function sendConfirmation(confirmation, email, requestId = newId()) {
     ? await callApi("/membership/signatures/confirm", confirmation)
     : await callApi("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId });
   const hasJoined = response.status === "joined";
-  const isSignedIn = hasJoined && (await signInNewMember(confirmation.token));
+  if (hasJoined) offerOwnPages(confirmation.token);
   pending.write(null);
   // Remove the mailed link's code from the URL.
   history.replaceState(null, "", location.origin + location.pathname + location.search);
   // `confirmed` is null if the request was a repetition.
-  if (response.confirmed) rememberConfirmed(response.confirmed);
+  if (response.confirmed) {
+    rememberConfirmed(response.confirmed);
+    stored.announceConfirmed({ ...response.confirmed, form: formKey });
+  }
   if (isPetition) await thankSigner();
-  else thankJoiner(hasJoined ? STEP.joined : STEP.awaitsApproval, response.unit, { isSignedIn });
+  else thankJoiner(hasJoined ? STEP.joined : STEP.awaitsApproval, response.unit);
 }
 
 /** @param {HTMLFormElement} form */
@@ -243,7 +249,7 @@ forms.code = (form) => {
 };
 
 // For a visitor who has sent the form from another tab or device. The step then asks for the e-mail address too.
-actions.haveCode = () => askForCode({ token: newId(), at: Date.now() });
+actions.haveCode = () => askForCode({ token: newId() });
 
 actions.startAgain = () => {
   pending.write(null);
@@ -277,15 +283,18 @@ async function previewLink(form_id, code) {
   fieldOf(findForm("link"), "code")?.setAttribute("value", codeInGroupsOfFour);
 }
 
-/** The mailed link opens in another tab. Once the visitor has confirmed there, this tab stops asking for the code. */
-function finishIfConfirmedInOtherTab() {
-  const submission = pending.read();
-  const confirmed = stored.confirmed.read();
-  if (!submission || !confirmed) return;
-  const isSameForm = confirmed.form === formKey && confirmed.email === submission.email;
-  const isConfirmedAfterSending = confirmed.at >= submission.at;
-  if (!isSameForm || !isConfirmedAfterSending) return;
+/**
+ * The mailed link opens in another tab. Once the visitor has confirmed there, this tab stops asking for the code.
+ *
+ * @param {StorageEvent} event
+ */
+function finishIfConfirmedInOtherTab({ key, newValue }) {
+  if (key !== stored.CONFIRMED_KEY || !newValue) return;
+  /** @type {stored.Confirmed & {email: string}} */
+  const confirmed = JSON.parse(newValue);
+  if (confirmed.form !== formKey || confirmed.email !== pending.read()?.email) return;
   pending.write(null);
+  rememberConfirmed(confirmed);
   if (isPetition) thankSigner();
   // Only the other tab knows whether the visitor has joined or awaits approval.
   else showTemplate(STEP.resultByMail);
@@ -300,7 +309,6 @@ export async function resumeConfirming() {
   addEventListener("storage", finishIfConfirmedInOtherTab);
   if (linkCode !== null) return previewLink(getHashParam("form") ?? "", linkCode);
   if (submission) askForCode(submission);
-  finishIfConfirmedInOtherTab();
 }
 
 // The last steps
@@ -332,15 +340,14 @@ function showStepWithBranch(step, unit, values) {
 /**
  * @param {string} step
  * @param {string} unit
- * @param {object} [values]
  */
-function thankJoiner(step, unit, values) {
+function thankJoiner(step, unit) {
   // The member's link or the conversation that brought the visitor has now been credited.
   stored.via.write(null);
   stored.conversation.write(null);
   // Only somebody who is not yet a member still needs the receipts, with which they can withdraw earlier requests.
   if (step !== STEP.awaitsApproval) stored.receipts.write(null);
-  showStepWithBranch(step, unit, values);
+  showStepWithBranch(step, unit);
 }
 
 /**

@@ -8,7 +8,7 @@
  *     later           the ids of a repeating activity's later dates, which the checkbox `series` signs up for too
  *     title, about    the texts for the receipt
  *
- * A receipt is a card that shows what this tab has sent. The browser makes a random `token` for each request, and the
+ * A receipt is a card that shows what the visitor has sent. The browser makes a random `token` for each request, and the
  * receipt has a link with that token, which withdraws the request.
  *
  * Somebody whom the party already knows may come by a mailed invitation. They get the form "invited" instead, which
@@ -148,6 +148,7 @@ function storeReceipt(receipt, replacedToken = null) {
   const earlierReceipts = stored.receipts.read() ?? [];
   const remaining = earlierReceipts.filter(({ token }) => !token || token !== replacedToken);
   stored.receipts.write([receipt, ...remaining]);
+  stored.signedUp.write([...(stored.signedUp.read() ?? []), ...receipt.dates]);
 }
 
 /** @type {(form: HTMLFormElement, unit: string, receipt: Attempt["receipt"]) => void} */
@@ -251,7 +252,8 @@ function findReceiptFor(activityId) {
 
 /** A listed activity has a tag, `data-signed-up="<its id>"`, which is shown once the visitor has sent its form. */
 function showSignedUpTags() {
-  for (const tag of findAll("[data-signed-up]")) tag.hidden = !findReceiptFor(tag.dataset.signedUp ?? "");
+  const activityIds = stored.signedUp.read() ?? [];
+  for (const tag of findAll("[data-signed-up]")) tag.hidden = !activityIds.includes(tag.dataset.signedUp ?? "");
 }
 
 /** @param {Receipt} receipt */

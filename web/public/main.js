@@ -9,7 +9,7 @@
 
 import { noteInput } from "../api/unsaved.js";
 // `attempt` returns undefined instead of throwing, if the browser blocks storage.
-import { attempt } from "../api/visitor.js";
+import { attempt, receiveVisitor } from "../api/visitor.js";
 import { resumeConfirming } from "./confirming.js";
 import { resumeSignup } from "./interest.js";
 import {
@@ -117,6 +117,7 @@ function start() {
     if (event.persisted) location.reload();
   });
   storeReferrer();
+  receiveVisitor();
   showVisitor();
   showCarriedToast();
   // The visitor may have signed up for this activity already, or be about to confirm a form with a mailed code.

@@ -340,8 +340,11 @@ export async function submit(form) {
 // Remembering the visitor
 //
 // So that nobody types their details twice, `stored.visitor()` returns the name, e-mail address and phone number that
-// were last sent from this tab (`stored.typed`), or else those that the browser last confirmed with a mailed code.
+// were last sent from this page (`stored.typed`), or else those that were confirmed with a mailed code. Another page gets
+// them only by a link with the action `carryVisitor`, so that the next visitor at a shared device finds empty forms.
 // A form says whose details it has filled in, beside the button "Not you?", which forgets them.
+
+actions.carryVisitor = stored.carryVisitor;
 
 /** Shows the remembered name wherever the page greets the visitor, or says whose details it uses. */
 export function showVisitor() {
@@ -390,8 +393,8 @@ function startAfresh() {
   location.replace(location.origin + location.pathname + location.search);
 }
 
-// "Not you?": the next person at a shared screen must not get this visitor's details. Joining the party signs the new
-// member in, so there may also be a session to end.
+// "Not you?": the next person at a shared screen must not get this visitor's details. A new member may have opened
+// their own pages, so there may also be a session to end.
 actions.forget = async () => {
   stored.forgetVisitor();
   try {

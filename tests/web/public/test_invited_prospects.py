@@ -75,7 +75,7 @@ def test_friend_comes_joins_later_and_is_credited(
         friend.goto(f"/bli-medlem/{BRANCH}")
         send_details(friend, "Frej Vännman", address)
         enter_code(friend, joining_code_sent_to(embedded, address))
-        expect(friend.get_by_role("link", name="Min sida")).to_be_visible()
+        expect(friend.get_by_role("button", name="Min sida")).to_be_visible()
 
         officer.goto("/members?list=unconfirmed")
         officer.get_by_role("link", name="Frej Vännman").click()

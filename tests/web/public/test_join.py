@@ -122,7 +122,7 @@ def test_prospect_comes_to_an_activity_and_joins(
     expect(page.locator("h1")).to_have_text("Välkommen som medlem!")
     wait_for_mail(embedded, address, "Välkommen som medlem")
 
-    expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
+    expect(page.get_by_role("button", name="Till Min sida")).to_be_visible()
     page.get_by_role("button", name="Någon mer vill bli medlem").click()
     expect(page.get_by_label("För- och efternamn")).to_have_value("")
     assert not [cookie for cookie in page.context.cookies() if "session" in cookie["name"]]
@@ -151,13 +151,19 @@ def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, butt
     page.goto(form)
     send_details(page, "Bo Ström", address)
     enter_code(page, joining_code_sent_to(embedded, address))
-    expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
+    expect(page.get_by_role("button", name="Till Min sida")).to_be_visible()
+    assert page.context.cookies() == []
+    page.get_by_role("button", name="Till Min sida").click()
+    page.wait_for_url("/me")
     own = page.context.new_page()
     public = page.context.new_page()
     own.goto("/me/details")
     expect(own.locator(".description-list")).to_contain_text("Bo Ström")
-    public.goto(form)
-    expect(public.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
+    for tab in (page, public):
+        tab.goto(form)
+        send_details(tab, "Bo Ström", address)
+        tab.get_by_role("button", name="få en ny kod").click()
+        expect(tab.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
 
     warnings: list[str] = []
     public.on("dialog", lambda dialog: (warnings.append(dialog.message), dialog.accept()))
@@ -259,7 +265,7 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     pay = visitor.get_by_role("link", name="Betala avgiften")
     expect(pay).to_have_attribute("href", "https://example.org/betala")
     embedded.settle()
-    visitor.get_by_role("link", name="Till Min sida").click()
+    visitor.get_by_role("button", name="Till Min sida").click()
     expect(visitor.locator("h1")).to_have_text("Hej Gun")
     expect(pay).to_be_visible()
     visitor.goto("/me/details")

@@ -52,8 +52,10 @@ def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: Syst
     check_accessibility(page)
     assert [prospect["wish"] for prospect in prospects(embedded, PAJALA)] == ["join"]
 
-    page.goto(f"/mot-oss/{PAJALA}")
     link = page.get_by_role("textbox", name="Länk").input_value()
+    page.goto(f"/mot-oss/{PAJALA}")
+    expect(page.locator("[data-started]")).to_be_attached()
+    expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(0)
     page.goto("about:blank")
     page.goto(link[:-1])
     expect(page.locator("h1")).to_have_text("Länken är ofullständig")
@@ -150,9 +152,9 @@ def test_district_activity_asks_for_the_branch(page: Page, embedded: System) -> 
     expect(page.locator("h1")).to_be_focused()
     page.goto(f"/mot-oss/{LULEA}")
     page.get_by_role("button", name="Ring upp mig").click()
-    expect(page.get_by_label("Telefon")).to_have_value("070-174 06 13")
+    expect(page.get_by_label("Telefon")).to_have_value("")
     send(page, "Skicka")
-    expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(2)
+    expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(1)
     assert [prospect["wish"] for prospect in prospects(embedded, LULEA)] == ["come"]
 
 

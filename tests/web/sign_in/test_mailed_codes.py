@@ -74,7 +74,7 @@ def test_fourth_form_mails_the_limit_and_first_code_works_elsewhere(
         check_accessibility(phone)
         enter_code(phone, code)
         expect(phone.get_by_text("Hedemora")).to_be_visible()
-        phone.get_by_role("link", name="Till Min sida").click()
+        phone.get_by_role("button", name="Till Min sida").click()
         expect(phone.locator("h1")).to_have_text("Hej Siv")
 
 
@@ -86,7 +86,7 @@ def test_link_in_another_tab_joins_and_moves_the_first_tab_on(page: Page, embedd
     tab.goto(code_link_sent_to(embedded, address))
     expect(tab.locator("main")).to_contain_text("Hedemora, med de här uppgifterna")
     tab.get_by_role("button", name="Bli medlem").click()
-    expect(tab.get_by_role("link", name="Till Min sida")).to_be_visible()
+    expect(tab.get_by_role("button", name="Till Min sida")).to_be_visible()
     expect(page.locator("h1")).to_have_text("Tack, Tage!")
 
 

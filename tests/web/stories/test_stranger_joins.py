@@ -15,8 +15,9 @@ from tests.web.conftest import check_accessibility, expect_on_board, new_page, s
 from tests.web.controls import save
 from tests.web.page_scripts import SAFARI_15
 from tests.web.steps.activities import begin_planning
+from tests.web.steps.joining import send_details
 from tests.web.steps.mailbox import wait_for_mail
-from tests.web.steps.petitions import DEMAND, start_petition
+from tests.web.steps.petitions import DEMAND, sign_petition, start_petition
 from tests.web.steps.sign_in import create_passkey, new_device
 
 NAME = "Lea Hassan"
@@ -106,6 +107,29 @@ def test_link_works_in_another_browser_and_confirms_only_that_one(
 
     page.get_by_role("button", name="få en ny kod").click()
     send_signature(page, "Sol Sen", address)
+
+
+@pytest.mark.extended
+def test_next_visitor_at_a_shared_device_finds_nothing(page: Page, embedded: System) -> None:
+    address = f"{uuid4().hex}@example.se"
+    sign_in(page, embedded, "programme_officer", "1419")
+    page.goto("/")
+    petition = start_petition(page)
+    page.context.clear_cookies()
+    page.goto(petition)
+    sign_petition(page, embedded, "Sara Sen", address)
+    other_tab = page.context.new_page()
+    other_tab.goto("/bli-medlem/1419")
+    page.get_by_role("link", name="Bli medlem").click()
+    expect(page.get_by_role("textbox", name="E-post")).to_have_value(address)
+    assert address not in page.evaluate("JSON.stringify([localStorage, sessionStorage])")
+
+    page.go_back()
+    expect(page.locator("[data-started]").get_by_label("E-post")).to_have_value("")
+    page.goto("/bli-medlem/1419")
+    for tab in (page, other_tab):
+        expect(tab.locator("[data-started]").get_by_label("För- och efternamn")).to_have_value("")
+        send_details(tab, "Sara Sen", address)  # It asks for a new code.
 
 
 @pytest.mark.extended

@@ -54,12 +54,14 @@ def join_and_pay(page: Page, system: System) -> None:
     pay = page.get_by_role("link", name="Betala avgiften")
     expect(pay).to_have_attribute("href", LINK)
     wait_for_mail(system, EMAIL, LINK)
+    page.get_by_role("button", name="Till Min sida").click()
+    page.wait_for_url("/me")
 
     members = ok(system.call("GET", "membership", "/members"))["items"]
     [member_id] = [member["id"] for member in members if not member["paid_until"]]
     call = {"called_on": str(clock.today()), "answer": "reached"}
     ok(system.call("POST", "membership", f"/members/{member_id}/call-notes", {"call": call}))
-    page.get_by_role("link", name="Till Min sida").click()
+    page.reload()
     expect(page.get_by_text("Vi har ingen betalning registrerad")).to_be_visible()
     expect(page.get_by_text("Ditt medlemskap bekräftas när")).to_have_count(0)
     expect(pay).to_have_attribute("href", LINK)

@@ -1,7 +1,7 @@
 /** The page of the link that deletes a visitor's request. */
 
 import { post } from "../../../api/client.js";
-import { receipts, typed } from "../../../api/visitor.js";
+import { signedUp } from "../../../api/visitor.js";
 import { t } from "../../../texts/public/index.js";
 /** @import { Content } from "../../../types.js" */
 import { html } from "../../../ui/html.js";
@@ -18,8 +18,7 @@ export function createRemovalView(onward) {
   const remove = () =>
     runMutation(async () => {
       await post("/membership/interest/withdraw", { body: { token }, token: null });
-      typed.write(null);
-      receipts.write(receipts.read()?.filter((receipt) => receipt.token !== token) ?? null);
+      signedUp.write(null);
       isRemoved = true;
     });
   const buttons = html`${button(t("meet.remove"), remove, { variant: "primary", isDestructive: true })}${onward}`;

@@ -30,9 +30,9 @@ class LogExpiry(Base):
 
 def delete_expired_log_entries(session: Session) -> bool:
     """Delete a batch of each log's expired entries. Returns whether more may remain."""
-    # Keep an appointment until the member is erased. `keep_officer_name` looks for that entry to
+    # Keep an appointment and its void until the member is erased. `keep_officer_name` needs them to
     # know that the member was an officer, whose name the logs must still show after the erasure.
-    needed_condition = (AuditEntry.kind == "role_started") & exists().where(
+    needed_condition = AuditEntry.kind.in_(("role_started", "role_voided")) & exists().where(
         Member.id == AuditEntry.member_id, Member.status.in_(("member", "left"))
     )
     accesses = _delete_entries(session, Access, clock.now() - RETENTION.access_log)

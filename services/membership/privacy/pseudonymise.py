@@ -25,14 +25,14 @@ from infra.programme.tree import ROOT, Tree
 from infra.security import context
 from infra.validation.fields import NewId, UnitCode
 from infra.validation.partial_dates import first_day
-from services.membership.member_details.audit_log import AuditEntry, record
+from services.membership.member_details.audit_log import record
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.identities import caller_unit
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.merged_records import merged_ids_of
 from services.membership.member_details.name_index import index_names
-from services.membership.member_details.officer_names import erase_officer_names
+from services.membership.member_details.officer_names import erase_officer_names, list_role_entries
 from services.membership.member_details.request_details import personal_part
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
@@ -121,14 +121,12 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     if request.unit is None:  # A job or a command, which has no token.
         return
     held = select(HeldRole.unit, HeldRole.role).where(HELD_CONDITION, HeldRole.member_id.in_(ids))
-    recent = select(AuditEntry.unit, AuditEntry.role).where(
-        AuditEntry.member_id.in_(ids),
-        AuditEntry.role.is_not(None),
-        AuditEntry.at > clock.now() - RETENTION.officer_names,
-    )
+    cutoff = clock.now() - RETENTION.officer_names
+    entries = list_role_entries(session, ids)
+    recent = [(entry.unit, entry.role) for entry in entries if entry.at > cutoff]
     is_self = request.caller in {str(member_id) for member_id in ids}
     may_decide = APPOINT_SCOPE in request.scopes and not is_self
-    for role_unit, role in (*session.execute(held), *session.execute(recent)):
+    for role_unit, role in (*session.execute(held), *recent):
         if not may_decide or not _is_above(tree, request.unit, role_unit, role):
             raise Forbidden(
                 "The member was an officer in the last year. Ask the chair above them.",

@@ -1,3 +1,4 @@
+from contextlib import nullcontext
 from datetime import date, timedelta
 from uuid import UUID, uuid4
 
@@ -9,6 +10,8 @@ from infra.database import Database
 from infra.domain.organisation.units import Unit, load_tree
 from infra.localisation import clock
 from services.membership.importing.rows.working_row import Run
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.matches import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names
@@ -16,6 +19,8 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_unit
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.named_lists import on_list_condition
+from services.membership.roles.corrections import void_role
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_conditions import awaiting_welcome_condition
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
@@ -74,6 +79,35 @@ def test_only_a_chair_above_pseudonymises_a_chair(do: Changes, is_merged: bool) 
 
     with do.database.read_only() as session:
         assert session.scalars(select(OfficerName.id)).all() == []
+
+
+@pytest.mark.parametrize("history", ["nothing", "own reading", "officer's reading", "earlier term"])
+def test_undone_appointment_makes_no_former_officer_unless_they_acted(
+    do: Changes, history: str
+) -> None:
+    holder = do.join()
+    if history == "earlier term":
+        create_role(do.database, role_request(holder, role="registrar"))
+        do.leave(holder)
+        do.rejoin(holder)
+    mistake = role_request(holder, role="registrar", started_on=clock.today())
+    create_role(do.database, mistake)
+    if "reading" in history:
+        roles = ["registrar"] if history == "officer's reading" else []
+        with acting_as(holder, "1280", *roles), do.database.transaction() as session:
+            log_access(session, who=str(holder), members=[holder], purpose="Läsa", what="read")
+    with do.database.transaction() as session:
+        void_role(session, locked(session, HeldRole, mistake.id))
+    was_officer = history in ("officer's reading", "earlier term")
+
+    do.edit(holder, name="Någon Annan")
+
+    with do.database.read_only() as session:
+        assert session.scalars(select(OfficerName.id)).all() == [holder] * was_officer
+        assert {"role_started", "role_voided"} <= set(session.scalars(select(AuditEntry.kind)))
+    outcome = pytest.raises(Forbidden, match="was an officer") if was_officer else nullcontext()
+    with acting_as(uuid4(), "1280", "registrar"), outcome:
+        code_name_for(do, holder)
 
 
 def test_renamed_officers_name_is_kept_a_year(do: Changes, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -7,9 +7,10 @@ all such tokens have expired, the record is no longer needed.
 
 A volunteer's phone may be closing its page, and then cannot renew its token. Its revoked token is
 therefore refused only where a route calls `check_phone_token`, and can still deliver reports.
+Only if an officer has voided its reports is the token refused everywhere.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
@@ -76,11 +77,14 @@ class RevokedConnectionTokens:
 class TokenRevocations(Service):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        # Only people's and connections' tokens are revoked in this way.
+        # Only these tokens are refused by every route.
         is_connection = STABLE_ONLY in caller.scopes
         if caller.person is not None or is_connection:
             with database.read_only() as session:
                 _check_token(session, caller)
+        elif caller.session is not None:
+            with database.read_only() as session:
+                check_phone_not_voided(session, caller)
 
     @event_handler("access", "tokens_revoked")
     def revoke_tokens(self, session: Session, events: list[Event[RevokedTokens]]) -> None:
@@ -113,10 +117,17 @@ def check_may_create_link_token(session: Session, caller: Caller) -> None:
         _check_token(session, caller)
 
 
-def revoke_phone_tokens(session: Session, subjects: Iterable[str]) -> None:
-    """Make `check_phone_token` refuse these phones' present tokens. Call it before other locks."""
+def revoke_phone_tokens(
+    session: Session, subjects: Collection[str], *, are_voided: bool = False
+) -> None:
+    """Make `check_phone_token` refuse these phones' present tokens. Call it before other locks.
+
+    If the phones' reports `are_voided`, every route refuses the tokens.
+    """
     now = clock.now()
     keys = {_phone_key(subject) for subject in subjects}
+    if are_voided:
+        keys |= {_voided_phone_key(subject) for subject in subjects}
     _store(session, [(key, now) for key in keys])
     # Keep one record for each phone, so that repeating a request adds nothing.
     digests = [digest(key) for key in keys]
@@ -134,6 +145,12 @@ def check_phone_token(session: Session, caller: Caller) -> None:
         raise Unauthorized("The phone's access may have ended. Use a new token.")
 
 
+def check_phone_not_voided(session: Session, caller: Caller) -> None:
+    """Raise Unauthorized if the phone was withdrawn, and its reports voided, after its token."""
+    if _is_revoked(session, _voided_phone_key(caller.subject), caller.issued):
+        raise Unauthorized("The phone's reports were voided. Use a new token.")
+
+
 def is_phone_token_revoked(session: Session, caller: Caller) -> bool:
     return _is_revoked(session, _phone_key(caller.subject), caller.issued)
 
@@ -141,6 +158,10 @@ def is_phone_token_revoked(session: Session, caller: Caller) -> bool:
 def _phone_key(subject: str) -> str:
     # The prefix keeps a request that names a member as a phone from revoking the member's tokens.
     return f"phone {subject}"
+
+
+def _voided_phone_key(subject: str) -> str:
+    return f"voided phone {subject}"
 
 
 def _store(session: Session, revocations: Iterable[tuple[str, datetime]]) -> None:

@@ -175,7 +175,8 @@ class DoorKnockingEntrypoints(Service):
         self, session: Session, tree: Tree, body: withdrawn_phones.ClearUpRequest
     ) -> schemas.DeviceVoidResponse:
         """Void the reports of withdrawn phones, free their areas, or both."""
-        revoke_phone_tokens(session, [phone.subject for phone in body.phones])
+        subjects = [phone.subject for phone in body.phones]
+        revoke_phone_tokens(session, subjects, are_voided=body.voids_reports)
         return withdrawn_phones.clear_up(session, tree, body)
 
     @http(

@@ -23,6 +23,7 @@ from infra.core.errors import Problem
 from infra.database.idempotent_create import HasId
 from infra.localisation import clock
 from infra.security.caller import Caller
+from infra.service.token_revocations import check_phone_not_voided
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import check_day, lock_phone, phone_session
@@ -85,6 +86,7 @@ class DailyLimits:
         if phone_session(caller) is None:
             return cls(session, caller, stored_ids=[])
         lock_phone(session, caller.subject)
+        check_phone_not_voided(session, caller)  # The request may have begun before the void.
         stored = select(model.id).where(model.id.in_([request.id for request in requests]))
         return cls(session, caller, stored_ids=session.scalars(stored))
 

@@ -169,6 +169,25 @@ def test_phone_gets_no_area_after_it_is_withdrawn(phone: Canvasser) -> None:
     assert phone.hand_out().status_code == 401
 
 
+@pytest.mark.parametrize("voids_reports", [True, False])
+def test_withdrawn_phone_adds_nothing_if_its_reports_were_voided(
+    phone: Canvasser, voids_reports: bool
+) -> None:
+    phone.send(phone_report(phone.unit))
+    phones = [{"subject": phone.subject, "since": (clock.now() - timedelta(hours=1)).isoformat()}]
+    choices = {"voids_reports": voids_reports, "frees_areas": True}
+    phone.as_officer("/phones/clear-up", {"unit": phone.unit, "phones": phones} | choices)
+
+    responses = [
+        phone.post("/phone-reports", {"items": [phone_report(phone.unit)]}),
+        phone.post("/conversations", phone.report(1)),
+        phone.post("/conversations/batch", {"items": [phone.report(1)]}),
+    ]
+
+    assert [response.status_code == 401 for response in responses] == [voids_reports] * 3
+    assert phone.conversations() == (0 if voids_reports else 4)
+
+
 def test_area_that_is_taken_while_the_canvass_is_ended_becomes_free(system: System) -> None:
     phone = Canvasser(system)
     area_id = phone.add_area()

@@ -45,6 +45,7 @@ class Officer:
         self._now = now
         self._token = system.token(subject=OWN_SUBJECT, seconds=TOKEN_SECONDS)
         self.causes: set[str] = set()
+        self.voided_subjects: set[str] = set()
         self.subjects: list[str] = []
         """The subjects of the phones that have joined, by which she knows them."""
         self.assigned_to: Counter[str] = Counter()
@@ -177,6 +178,7 @@ class Officer:
         confirmed = self.call("POST", "campaign", "/phones/clear-up", phones | choices)
         self.causes.add("taken_back")
         if voids_reports:
+            self.voided_subjects.add(subject)
             first_day = clock.day_of(datetime.fromisoformat(session["opened_at"]))
             self._note_void(subject, first_day, self._day(), preview, confirmed)
 

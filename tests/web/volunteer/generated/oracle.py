@@ -44,6 +44,8 @@ class Oracle:
         """By phone, the link for which it has a cookie."""
         self._signed_out: set[str] = set()
         self._withdrawn: set[str] = set()
+        self._token_refused: set[str] = set()
+        """The voided phones that cannot send until they have a new token."""
         self._warned_of: dict[str, list[Report]] = {}
         """By phone, the reports that were unsent when it last warned against signing out."""
         self._assignments: dict[tuple[str, str], str] = {}
@@ -68,6 +70,11 @@ class Oracle:
 
     def note_exchange(self, phone: Phone, exchange: Exchange) -> None:
         assert exchange.status < 500, exchange
+        if exchange.path == "/campaign/phone-reports":
+            self._token_refused.discard(phone.name)
+            is_voided = self._subjects[phone.name] in self._officer.voided_subjects
+            if exchange.status == 401 and is_voided:
+                self._token_refused.add(phone.name)
         if exchange.path.startswith("/access/"):
             self._note_access(phone, exchange)
         elif exchange.status < 400:
@@ -164,7 +171,7 @@ class Oracle:
 
     def check_sent(self, phone: Phone, before: datetime) -> None:
         """With coverage and access, the server has heard of all that was tapped before a time."""
-        if phone.line != "good" or self.is_signed_out(phone):
+        if phone.line != "good" or self.is_signed_out(phone) or phone.name in self._token_refused:
             return
         for report in self._model.on_phone(phone.name):
             is_overdue = report.waits_since is not None and report.waits_since <= before

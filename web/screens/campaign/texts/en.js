@@ -514,7 +514,7 @@ export default {
   "phones.lost":
     "Lost phone? Withdraw its access here. The phone can then no longer use Samtal, and what Samtal had stored on it is deleted.",
   "phones.consequence":
-    "The phone loses its access to every canvass within ten minutes. Reports that arrive until then count. What it has not sent by then is lost.",
+    "The phone loses its access to every canvass within ten minutes. Reports that arrive until then count, unless you void its reports. What it has not sent by then is lost.",
   "phones.place": "Unit and area",
   "phones.reports_voided": {
     one: "The reports are voided, with {count} conversation.",

@@ -503,7 +503,7 @@ export default {
   "phones.lost":
     "Borttappad telefon? Stäng av dess åtkomst här. Då kommer den inte åt Samtal längre, och det som Samtal har sparat i den tas bort.",
   "phones.consequence":
-    "Telefonen stängs av från alla dörrknackningar inom tio minuter. Rapporter som kommer fram till dess räknas. Det som den inte har skickat då försvinner.",
+    "Telefonen stängs av från alla dörrknackningar inom tio minuter. Rapporter som kommer fram till dess räknas, om du inte stryker telefonens rapporter. Det som den inte har skickat då försvinner.",
   "phones.place": "Enhet och område",
   "phones.reports_voided": {
     one: "Rapporterna är strukna, med {count} samtal.",

@@ -120,18 +120,18 @@ def queue_role_commitments(session: Session, held_roles: Sequence[HeldRole]) -> 
 
 
 def flag_first_role(session: Session, member_id: UUID) -> None:
-    """Make sure that exactly one of the member's roles is marked as their `first` role ever.
+    """Mark the member's earliest role, and no other, as their `first` role ever.
 
-    After a merge, two roles can have the flag, and the earlier one keeps it. After a void, the flag
-    can be missing, and the member's earliest role gets it.
+    Among roles that start on the same day, one that has the flag keeps it.
     """
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     ordered = query.order_by(HeldRole.started_on, HeldRole.id)
     held_roles = session.scalars(ordered.with_for_update()).all()
-    flagged = [held_role for held_role in held_roles if held_role.first]
-    for later_role in flagged[1:]:
-        with correcting_role(session, later_role):
-            later_role.first = False
-    if held_roles and not flagged:
-        with correcting_role(session, held_roles[0]):
-            held_roles[0].first = True
+    earliest = min(held_roles, key=lambda role: (role.started_on, not role.first), default=None)
+    for held_role in held_roles:
+        if held_role.first and held_role is not earliest:
+            with correcting_role(session, held_role):
+                held_role.first = False
+    if earliest and not earliest.first:
+        with correcting_role(session, earliest):
+            earliest.first = True

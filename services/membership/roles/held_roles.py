@@ -32,6 +32,7 @@ from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.roles.corrections import (
+    flag_first_role,
     queue_role_commitments,
 )
 from services.membership.roles.endings import end_roles
@@ -160,8 +161,8 @@ def _check_and_fill_in(
     # The treasurer cannot also get an elected office with the title "Treasurer".
     if request.role == "elected_office" and _lock_same_office(session, held_role):
         raise Conflict("role_already_held", "The member already holds the role with this name.")
-    # `first` marks the member's first role ever.
-    held_role.first = first_role_day(session, member.id) is None
+    # `first` marks the member's earliest role, which may be entered after a later one.
+    held_role.first = request.started_on < (first_role_day(session, member.id) or date.max)
     held_role.days_since_joined = member.days_since_joined(request.started_on)
 
 
@@ -203,6 +204,8 @@ def _publish_start(session: Session, held_role: HeldRole, *, imported: bool) -> 
 
 def _apply_start(session: Session, held_role: HeldRole) -> None:
     """Make the other changes that follow from a new role."""
+    if held_role.first:
+        flag_first_role(session, held_role.member_id)
     # The role `treasurer` replaces the member's elected office with the title "Treasurer".
     replaced_offices = _lock_same_office(session, held_role)
     end_roles(session, replaced_offices, held_role.started_on)

@@ -1,6 +1,10 @@
 """Tests for voiding a role that was recorded by mistake."""
 
+from datetime import timedelta
 from uuid import UUID
+
+import pytest
+from sqlalchemy import select
 
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
@@ -46,6 +50,23 @@ def test_elected_office_can_be_refilled_after_role_is_voided(
     with database.transaction() as session:
         assert list_roles(session, load_tree(session), query).items == []
         assert first_role_day(session, holder) is None
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_first_role_is_the_earliest_in_whatever_order_they_are_entered(
+    database: Database, vault: Vault, order: int
+) -> None:
+    holder = seed_member(database, vault)
+    earlier = role_request(holder)
+    later = role_request(holder, role="mentor", started_on=STARTED + timedelta(days=6))
+    for request in [earlier, later][::order]:
+        create_role(database, request)
+
+    with database.read_only() as session:
+        assert session.scalars(select(HeldRole.id).filter_by(first=True)).all() == [earlier.id]
+    starts = [data for name, data in published_events(database) if name == "role_started"]
+    latest = {data["role_id"]: data["first"] for data in starts}
+    assert latest == {str(earlier.id): True, str(later.id): False}
 
 
 def test_next_role_becomes_first_when_first_is_voided(database: Database, vault: Vault) -> None:

@@ -26,6 +26,7 @@ from samtal.doctor import (
     management,
     programme,
     proxy,
+    roles,
     services,
     subscribers,
     webhooks,
@@ -112,6 +113,8 @@ class DoctorRun:
             yield from services.findings(client, service)
             yield from services.restart_findings(settings, service)
         yield from lost_events.findings(settings, running)
+        if "membership" in running:
+            yield from roles.findings(settings)
         if "metrics" in running:
             yield check("counters", check_counters, settings)
         if "mail" in running:

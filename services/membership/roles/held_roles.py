@@ -62,6 +62,17 @@ def lock_open_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
     return session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
 
 
+def check_no_roles_left_behind(session: Session, tree: Tree, member: Member) -> None:
+    """Raise Conflict unless all the member's open roles are in their unit or above it."""
+    held_roles = lock_open_roles(session, member.id)
+    if not all(tree.within(member.unit, held_role.unit) for held_role in held_roles):
+        raise Conflict(
+            "member_has_roles_in_unit",
+            "The member would have roles in another unit than their own. "
+            "Ask a chair to end or void them first.",
+        )
+
+
 def first_role_day(session: Session, member_id: UUID) -> date | None:
     query = select(func.min(HeldRole.started_on))
     return session.scalar(query.where(HeldRole.member_id == member_id, ~HeldRole.voided))

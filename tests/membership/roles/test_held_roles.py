@@ -1,5 +1,6 @@
 """Tests for starting, ending and listing members' roles."""
 
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
@@ -21,6 +22,7 @@ from services.membership.roles.member_changes import erase_roles, export_roles, 
 from services.membership.roles.models import HeldRole
 from services.membership.roles.schemas import RoleRequest, RolesQuery
 from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import (
     STARTED,
     create_role,
@@ -344,6 +346,22 @@ def test_merge_moves_roles_to_surviving_member(database: Database, vault: Vault)
         assert len(export_roles(session, vault, target)) == 1
         assert first_role_day(session, target) == STARTED
         assert first_role_day(session, gone) is None
+
+
+@pytest.mark.parametrize(("role_unit", "is_refused"), [("1280", True), ("skane", False)])
+def test_merge_gives_nobody_a_role_outside_their_units(
+    database: Database, vault: Vault, role_unit: str, is_refused: bool
+) -> None:
+    do = Changes(database, vault)
+    duplicate, target = do.join(unit="1280"), do.join(unit="1281")
+    role = role_request(duplicate, role="chair", unit=role_unit)
+    create_role(database, role)
+
+    with pytest.raises(Conflict, match="another unit") if is_refused else nullcontext():
+        do.merge(duplicate, target)
+
+    with database.read_only() as session:
+        assert session.get_one(HeldRole, role.id).member_id == (duplicate if is_refused else target)
 
 
 def test_merge_is_refused_if_one_has_a_role_and_the_other_its_title(

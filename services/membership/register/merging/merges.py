@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Updated
 from infra.database.queries import get_row
+from infra.domain.organisation.units import load_tree
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.validation.fields import Text
@@ -47,6 +48,7 @@ from services.membership.register.published_history import (
 )
 from services.membership.register.rejoining import RejoinRequest, copy_transfers, rejoin_member
 from services.membership.register.updates import update_member
+from services.membership.roles.held_roles import check_no_roles_left_behind
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.member_changes import reassign_roles
 from services.membership.roles.nominees import reassign_nominations
@@ -130,6 +132,7 @@ def merge_members(
             reassign(session, member_id, into_id)
     if target.left_on is not None:
         end_roles_and_mentorships(session, into_id, target.left_on)
+    check_no_roles_left_behind(session, load_tree(session), target)
     duplicate.status = "merged"
     duplicate.merged_into = into_id
     if duplicate.confirmed_at is not None:

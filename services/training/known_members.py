@@ -126,10 +126,7 @@ class Member:
         if self.erased or not self.starts:
             return None
         start = max(self.starts, key=self._recency_of)
-        end = self._end_of(start)
-        moves = [
-            transfer for transfer in self.transfers if start.joined_on <= transfer.moved_on <= end
-        ]
+        moves = self.transfers_during(start.joined_on, start.previous_left_on)
         return moves[-1].to_unit if moves else start.unit
 
     @property
@@ -158,6 +155,25 @@ class Member:
         if previous_left_on is not None:
             ends = [day for day in ends if day > previous_left_on]
         return min(ends, default=NOT_ENDED)
+
+    def transfers_during(self, joined_on: date, previous_left_on: date | None) -> list[Transfer]:
+        """Return the transfers of the membership that `membership_end` identifies in this way.
+
+        If Anna leaves and rejoins on 3 May, a transfer on that day belongs to the old membership if
+        it was published before the new one began, and otherwise to the new one.
+        """
+        end = self.membership_end(joined_on, previous_left_on)
+        moves = [move for move in self.transfers if joined_on <= move.moved_on <= end]
+        for start in self.starts:
+            day = start.joined_on
+            if day == start.previous_left_on and start.revision >= self.revision:
+                is_new = day == joined_on == previous_left_on
+                moves = [
+                    move
+                    for move in moves
+                    if move.moved_on != day or (move.event_id > start.event_id) == is_new
+                ]
+        return moves
 
     def _end_of(self, start: MembershipStart) -> date:
         return self.membership_end(start.joined_on, start.previous_left_on)

@@ -37,7 +37,7 @@ from services.training.courses.models import Course, CourseSession
 from services.training.courses.programme_changes import find_faults
 from services.training.enrolments import session_changes, unit_merges, unreported
 from services.training.enrolments.queries import count_participants
-from services.training.obligations.use_cases import update_leader_deadlines
+from services.training.obligations.use_cases import refile_returned_members, update_leader_deadlines
 
 
 def check_visible(caller: Caller, tree: Tree, course_session: CourseSession) -> None:
@@ -58,6 +58,8 @@ class CourseEntrypoints(Service):
                 raise ProgrammeError(PROGRAMME.folder, faults)
         with database.transaction() as session:
             update_leader_deadlines(session)
+        with database.transaction() as session:
+            refile_returned_members(session)
 
     @event_handler("membership", "unit_merged")
     def hand_over_courses(self, session: Session, events: list[Event[UnitMergeData]]) -> None:

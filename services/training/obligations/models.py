@@ -154,10 +154,7 @@ class Obligation(Base):
         """
         self.unit = self.opened_in
         self.counted_in = None
-        end = self._membership_end(member)
-        for transfer in member.transfers:
-            if not self.opened_on <= transfer.moved_on <= end:
-                continue
+        for transfer in member.transfers_during(self.opened_on, self.previous_left_on):
             is_after_deadline_year = (
                 self.due_on is not None and transfer.moved_on.year > self.due_on.year
             )

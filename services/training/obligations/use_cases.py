@@ -156,6 +156,25 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
     corrections = [start for start in starts if start.data.is_correction]
     if corrections:
         _apply_corrections(session, corrections)
+    # A return on the day of a departure takes that day's later transfers from the old membership.
+    returns = [start for start in starts if start.data.joined_on == start.data.previous_left_on]
+    if returns:
+        recompute_members(session, {start.data.member_id: start for start in returns})
+
+
+def refile_returned_members(session: Session) -> None:
+    """Recompute the obligations of those who were transferred, left and rejoined on one day.
+
+    An earlier version stored such obligations under the wrong unit.
+    """
+    query = select(MembershipStart.member_id).where(
+        MembershipStart.joined_on == MembershipStart.previous_left_on,
+        Transfer.member_id == MembershipStart.member_id,
+        Transfer.moved_on == MembershipStart.joined_on,
+    )
+    if member_ids := set(session.scalars(query)):
+        create_and_lock_members(session, member_ids)
+        recompute_members(session, dict.fromkeys(member_ids))
 
 
 def _apply_corrections(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
@@ -310,6 +329,9 @@ def _current_unit_of_membership() -> ColumnElement[str]:
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
         Transfer.moved_on >= MembershipStart.joined_on,
+        # On the day of a departure and a return, an earlier transfer was the old membership's.
+        Transfer.moved_on.is_distinct_from(MembershipStart.previous_left_on)
+        | (Transfer.event_id > MembershipStart.event_id),
         ~void_condition(Transfer),
     )
     last_move = moves.order_by(Transfer.moved_on.desc(), Transfer.event_id.desc()).limit(1)

@@ -2,16 +2,18 @@
 
 from dataclasses import replace
 from datetime import date
+from itertools import permutations
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
 from infra.validation.partial_dates import LONG_AGO
+from services.training.known_members import unit_of
 from services.training.obligations.overdue import mark_overdue
-from services.training.obligations.use_cases import lock_obligations
+from services.training.obligations.use_cases import lock_obligations, refile_returned_members
 from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
@@ -26,6 +28,7 @@ from tests.training.factories import (
     obligation_statuses,
     offer_training,
     published,
+    transferred,
 )
 
 JOINED = date(2026, 1, 31)
@@ -117,6 +120,47 @@ def test_rejoining_on_same_day_opens_new_obligations(session: Session) -> None:
         (EDUCATION, "cancelled"),
         (EDUCATION, "open"),
     ]
+
+
+RETURNED = date(2026, 2, 2)
+
+
+def day_of_return(*, is_moved_first: bool) -> list[Any]:
+    """Return a transfer to Lund, a departure and a return to Malmö, all on one day."""
+    back = replace(joined(RETURNED, previous_left_on=RETURNED), id=UUID(int=2 << 64))
+    return [transferred(RETURNED, "1281", number=1 if is_moved_first else 3), left(RETURNED), back]
+
+
+def units_by_status(session: Session) -> set[tuple[str, str]]:
+    obligations = lock_obligations(session, [MEMBER])[MEMBER]
+    return {(obligation.status, obligation.unit) for obligation in obligations}
+
+
+@pytest.mark.parametrize(("old", "new"), [("1281", "1280"), ("1280", "1281")])
+def test_transfer_on_the_day_of_a_return_belongs_to_one_membership(
+    session: Session, old: str, new: str
+) -> None:
+    deliver(session, [joined(JOINED)])
+    for events in permutations(day_of_return(is_moved_first=old == "1281")):
+        with session.begin_nested() as savepoint:
+            for one in events:
+                deliver(session, [one])
+            assert unit_of(session, MEMBER) == new
+            assert units_by_status(session) == {("cancelled", old), ("open", new)}
+            savepoint.rollback()
+
+
+def test_obligation_that_was_stored_under_the_wrong_unit_is_moved(session: Session) -> None:
+    deliver(session, [joined(JOINED), *day_of_return(is_moved_first=True)])
+    for obligation in lock_obligations(session, [MEMBER])[MEMBER]:
+        obligation.unit = "1281"
+    session.flush()
+
+    refile_returned_members(session)
+
+    assert units_by_status(session) == {("cancelled", "1281"), ("open", "1280")}
+    name, data = published(session, INTRODUCTION)[-1]
+    assert (name, data["unit"]) == ("obligation_moved", "1280")
 
 
 def test_fulfilled_obligations_are_kept_when_member_leaves(session: Session) -> None:

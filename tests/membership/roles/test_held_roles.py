@@ -106,7 +106,7 @@ def test_only_one_role_per_member_is_marked_as_first(database: Database, vault: 
     holder = seed_member(database, vault)
     other = seed_member(database, vault)
     create_role(database, role_request(holder))
-    create_role(database, role_request(holder, started_on=JOINED))
+    create_role(database, role_request(holder, role="mentor"))
     create_role(database, role_request(other))
 
     assert [data["first"] for _, data in published_events(database)] == [True, False, True]

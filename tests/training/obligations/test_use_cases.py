@@ -127,7 +127,7 @@ RETURNED = date(2026, 2, 2)
 
 def day_of_return(*, is_moved_first: bool) -> list[Any]:
     """Return a transfer to Lund, a departure and a return to Malmö, all on one day."""
-    back = replace(joined(RETURNED, previous_left_on=RETURNED), id=UUID(int=2 << 64))
+    back = joined(RETURNED, previous_left_on=RETURNED)._replace(id=UUID(int=2 << 64))
     return [transferred(RETURNED, "1281", number=1 if is_moved_first else 3), left(RETURNED), back]
 
 

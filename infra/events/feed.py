@@ -87,6 +87,7 @@ class RemoteFeed:
         self._url = f"{url}/events"
         self._token = token
         self._http = requests.Session()
+        self._http.trust_env = False  # A proxy from the environment would get the token.
 
     def read(
         self,

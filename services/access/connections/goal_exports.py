@@ -47,7 +47,9 @@ def fetch(url: str, query: Mapping[str, str], token: str) -> requests.Response:
         "X-Request-Id": context.current().correlation_id,
     }
     try:
-        # The file is not streamed, because a spreadsheet might take half a file for a whole one.
-        return requests.get(url, query, headers=headers, timeout=TIMEOUT_SECONDS)
+        with requests.Session() as http:
+            http.trust_env = False  # A proxy from the environment would get the token.
+            # The file is not streamed, because a spreadsheet might take half a file for all of it.
+            return http.get(url, params=query, headers=headers, timeout=TIMEOUT_SECONDS)
     except OSError:
         raise Unavailable("metrics does not answer. Try again in a few seconds.") from None

@@ -7,12 +7,15 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from datetime import datetime
 from functools import cache
+from http import HTTPStatus
+from http.client import HTTPResponse
 from typing import NamedTuple
-from urllib.parse import SplitResult, urlsplit
+from urllib.parse import SplitResult
 
 import certifi
 import urllib3
 from urllib3 import BaseHTTPResponse, HTTPConnectionPool, HTTPSConnectionPool, Retry
+from urllib3.connection import HTTPConnection, HTTPSConnection
 from urllib3.exceptions import (
     ConnectTimeoutError,
     HTTPError,
@@ -39,6 +42,26 @@ BODY_SECONDS = 0.2
 MAX_BODY_BYTES = 65_536
 TOTAL_SECONDS = 25.0
 """The time limit for sending one event, including a response that arrives slowly."""
+MAX_INTERIM_RESPONSES = 100
+
+
+class _FinalResponse(HTTPResponse):
+    """Skips interim responses such as 103 Early Hints. Python itself skips only 100 Continue."""
+
+    def begin(self) -> None:
+        for _ in range(MAX_INTERIM_RESPONSES):
+            self.headers = None  # type: ignore[assignment]  # Otherwise `begin` reads nothing.
+            super().begin()
+            if not HTTPStatus.PROCESSING <= self.status < HTTPStatus.OK:
+                return
+
+
+class _PlainConnection(HTTPConnection):
+    response_class = _FinalResponse
+
+
+class _TlsConnection(HTTPSConnection):
+    response_class = _FinalResponse
 
 
 class KeptConnection(NamedTuple):
@@ -110,7 +133,7 @@ class Sender:
     def _open(self, url: str, address: str, connect_seconds: float) -> HTTPConnectionPool:
         """Replace the kept connection with one to `address`, which `resolve` has checked."""
         self.close()
-        parts = urlsplit(url)
+        parts = parse(url, self._allowed)
         timeout = urllib3.Timeout(connect=connect_seconds, read=READ_SECONDS)
         pool = HTTPConnectionPool(address, parts.port or 80, timeout=timeout)
         if parts.scheme == "https":
@@ -123,6 +146,7 @@ class Sender:
                 server_hostname=parts.hostname,
                 assert_hostname=parts.hostname,
             )
+        pool.ConnectionCls = _TlsConnection if parts.scheme == "https" else _PlainConnection
         self._kept = KeptConnection(url, pool)
         return pool
 

@@ -7,6 +7,8 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_add
 from itertools import zip_longest
 from urllib.parse import SplitResult, urlsplit
 
+import idna
+
 from infra.core.concurrency import Timeout, time_limit
 
 Network = IPv4Network | IPv6Network
@@ -26,7 +28,8 @@ class HostNotFound(UrlRefused):
 def parse(url: str, allowed: Collection[Network]) -> SplitResult:
     """Validate the URL and split it into parts. Raises UrlRefused if it is invalid.
 
-    Plain HTTP is accepted only if at least one allowed network is configured.
+    Plain HTTP is accepted only if at least one allowed network is configured. A host such as
+    malmö.example is returned in its ASCII form, which is the one that its certificate names.
     """
     try:
         parts = urlsplit(url)
@@ -39,7 +42,13 @@ def parse(url: str, allowed: Collection[Network]) -> SplitResult:
         raise UrlRefused("the URL must begin with https://")
     if not parts.hostname or parts.username is not None or port == 0:
         raise UrlRefused("the URL must have a host, and no user")
-    return parts
+    if parts.netloc.isascii():
+        return parts
+    try:
+        host = idna.encode(parts.hostname, uts46=True).decode()
+    except UnicodeError as error:
+        raise UrlRefused("the host is not a valid domain name") from error
+    return parts._replace(netloc=f"{host}:{port}" if port else host)
 
 
 def resolve(parts: SplitResult, allowed: Collection[Network]) -> list[str]:

@@ -42,6 +42,7 @@ class Site(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.events: list[dict[str, Any]] = []
         self.status = 204
+        self.interim_statuses: list[int] = []
         self.host = ""
         self.secret = SECRET
         self.key: str | None = None
@@ -88,6 +89,10 @@ class Handler(BaseHTTPRequestHandler):
         self.server.key = self.headers["X-Api-Key"]
         if self.server.status < 300:
             self.server.events.append(event)
+        for status in self.server.interim_statuses:
+            self.send_response_only(status)
+            self.send_header("Link", "</site.css>; rel=preload")
+            self.end_headers()
         self.send_response(self.server.status)
         self.send_header("Location", "http://127.0.0.1:1/")
         self.send_header("Content-Length", str(len(self.server.body)))

@@ -551,7 +551,7 @@ def test_dns_rebinding_cannot_redirect_delivery(
     assert site.host == f"hooks.example:{site.server_port}"
 
 
-@pytest.mark.parametrize(("name", "accepted"), [("hooks.example", 1), ("other.example", 0)])
+@pytest.mark.parametrize(("name", "accepted"), [("xn--malm-8qa.example", 1), ("other.example", 0)])
 def test_certificate_is_verified_against_host_name(
     site: Site, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, accepted: int
 ) -> None:
@@ -563,7 +563,7 @@ def test_certificate_is_verified_against_host_name(
     monkeypatch.setenv("SSL_CERT_FILE", str(path))
     sender.tls_context.cache_clear()
     monkeypatch.setattr(socket, "getaddrinfo", lambda _, *more, **named: find(HOST, *more, **named))
-    url = f"https://hooks.example:{site.server_port}/"
+    url = f"https://malmö.example:{site.server_port}/"
     if accepted:
         send(url)
     else:

@@ -11,7 +11,7 @@ import pytest
 
 from services.access.webhooks.models import PLAIN_JSON
 from services.access.webhooks.sender import MAX_BODY_BYTES, Sender, SendFailed
-from services.access.webhooks.url_policy import resolve
+from services.access.webhooks.url_policy import UrlRefused, parse, resolve
 from tests.access.webhooks.deliverers import event
 from tests.access.webhooks.sample_site import SECRET, Site, site
 
@@ -24,12 +24,12 @@ NOT_ALLOWED = "127.0.0.9"
 
 @pytest.fixture
 def addresses(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The addresses of hooks.example, which the test fills in."""
+    """The addresses of the hosts under .example, which the test fills in."""
     records: list[str] = []
     find = socket.getaddrinfo
 
     def look_up(host: str, *more: Any, **named: Any) -> list[Any]:
-        found = records if host == "hooks.example" else [host]
+        found = records if host.endswith(".example") else [host]
         return [answer for address in found for answer in find(address, *more, **named)]
 
     monkeypatch.setattr(socket, "getaddrinfo", look_up)
@@ -118,3 +118,25 @@ def test_changed_url_is_checked_although_a_connection_is_open(
     with pytest.raises(SendFailed, match="private network"):
         send(sender, site, 2)
     assert positions(site) == [1]
+
+
+def test_final_status_counts_after_interim_ones(sender: Sender, site: Site) -> None:
+    site.interim_statuses = [103, 100, 102]
+    assert send(sender, site, 1, "127.0.0.1") == 204
+    site.status = 500
+    with pytest.raises(SendFailed, match="answered 500"):
+        send(sender, site, 2, "127.0.0.1")
+    assert site.connections == 1
+
+
+def test_host_with_accented_letters_is_called_by_its_ascii_name(
+    sender: Sender, site: Site, addresses: list[str]
+) -> None:
+    addresses.append("127.0.0.1")
+    send(sender, site, host="Malmö.example")
+    assert site.host == f"xn--malm-8qa.example:{site.server_port}"
+
+
+def test_host_that_has_no_ascii_name_is_refused() -> None:
+    with pytest.raises(UrlRefused, match="not a valid domain name"):
+        parse("https://malmö_.example/", LOOPBACK)

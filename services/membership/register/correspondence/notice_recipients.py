@@ -13,6 +13,7 @@ from infra.contracts.languages import known_language
 from infra.contracts.mail_requests import RecordMail
 from infra.contracts.recipients import Recipient
 from infra.core.errors import NotFound
+from infra.localisation import clock
 from services.membership.joining.applications.settings import get_fee
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
@@ -68,11 +69,12 @@ def read_notice(
 
     As in `get_former_address`, the recipient has the notice's id instead of the member's.
     """
-    query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
-    row = session.execute(query.join(Member, Member.id == MembershipNotice.member_id)).first()
+    query = select(MembershipNotice, Member.personal, Member.paid_until)
+    query = query.join(Member, Member.id == MembershipNotice.member_id)
+    row = session.execute(query.where(MembershipNotice.id == notice_id)).first()
     if row is None:
         return None
-    notice, current_details = row
+    notice, current_details, paid_until = row
     # The notice has its own `address` if the member's e-mail address has changed since. That has
     # the same keys `email` and `language` as a member's details, but no name.
     personal = vault.decrypt(notice.address or current_details)
@@ -88,10 +90,13 @@ def read_notice(
         fee=get_fee(session),
         language=known_language(personal.get("language")),
     )
+    change = notice.change
+    if change == "lapsed" and paid_until and paid_until >= clock.today():
+        change = "ended"  # The mail about a lapse asks for a fee, which this member has paid.
     return RecordMail(
         recipient=recipient,
-        change=None if notice.change == "corrected" else notice.change,
-        is_corrected=notice.change == "corrected",
+        change=None if change == "corrected" else change,
+        is_corrected=change == "corrected",
         changed_at=notice.at,
         left_on=notice.left_on,
         contacts=contacts_of(notice.from_unit),

@@ -6,7 +6,7 @@ from typing import Any
 from marshmallow import ValidationError, fields
 
 from infra.localisation import clock
-from infra.validation.fields import DAY, INSTANT, IsoDate, IsoDateTime
+from infra.validation.fields import DAY, INSTANT, IsoDate, IsoDateTime, check_plus_is_kept
 
 PATTERN = r"^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[0-9:.]+(Z|[+-][0-9]{2}:[0-9]{2}))?$"
 
@@ -24,6 +24,7 @@ class DayOrInstant(fields.Field[datetime]):
         if isinstance(value, str) and INSTANT.match(value):
             instant: datetime = IsoDateTime().deserialize(value)
             return instant.astimezone(UTC)
+        check_plus_is_kept(value)
         raise ValidationError(
             "Not a day or an instant. Use the form YYYY-MM-DD or YYYY-MM-DDThh:mm:ssZ."
         )

@@ -169,6 +169,14 @@ class IsoDate(fields.Field[date]):
         return day
 
 
+def check_plus_is_kept(value: object) -> None:
+    """Explain an instant whose `+01:00` has become ` 01:00`, as it does in a query string."""
+    if isinstance(value, str) and " " in value and INSTANT.match(value.replace(" ", "+")):
+        raise ValidationError(
+            "The time zone has a space in place of its plus sign. In a URL, write the plus as %2B."
+        )
+
+
 class IsoDateTime(fields.AwareDateTime):
     """An instant in RFC 3339 with its time zone."""
 
@@ -176,6 +184,7 @@ class IsoDateTime(fields.AwareDateTime):
         super().__init__(format="iso", **kwargs)
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> datetime:
+        check_plus_is_kept(value)
         # Python's parser would also accept other ISO 8601 forms, and a NUL after the time zone.
         if not isinstance(value, str) or not INSTANT.match(value):
             raise ValidationError("Not an instant in the form YYYY-MM-DDThh:mm:ssZ.")

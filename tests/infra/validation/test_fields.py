@@ -1,9 +1,10 @@
-"""Tests for the characters that text fields reject."""
+"""Tests for the characters that fields reject."""
 
 import pytest
 from marshmallow import ValidationError
 
-from infra.validation.fields import Text
+from infra.localisation.time_fields import DayOrInstant
+from infra.validation.fields import IsoDateTime, Text
 
 LINE = Text()
 LINES = Text(max_length=1000)
@@ -44,3 +45,9 @@ def test_multiline_text_takes_any_line_break(end: str) -> None:
 def test_text_without_a_visible_character_is_blank(text: str) -> None:
     with pytest.raises(ValidationError, match="Is blank"):
         LINE.deserialize(text)
+
+
+@pytest.mark.parametrize("field", [IsoDateTime(), DayOrInstant()])
+def test_plus_that_a_url_has_made_a_space_is_named(field: IsoDateTime) -> None:
+    with pytest.raises(ValidationError, match="%2B"):
+        field.deserialize("2026-05-01T12:00:00 01:00")

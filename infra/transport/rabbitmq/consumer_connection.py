@@ -179,7 +179,8 @@ class ConsumerConnection:
             channel = self._connection.channel(on_open_callback=self._reply)
             self._channel = channel
             channel.add_on_close_callback(self._on_channel_closed)
-            channel.add_on_cancel_callback(lambda _: self.fail(OSError("the queue was deleted")))
+            cancelled = "the broker cancelled the consumer: it timed out, or its queue was deleted"
+            channel.add_on_cancel_callback(lambda _: self.fail(OSError(cancelled)))
             # `basic_get` does not call its callback if the queue is empty, so `ask` would hang.
             channel.add_callback(
                 lambda _: self._wake_owner(), [pika.spec.Basic.GetEmpty], one_shot=False

@@ -1,5 +1,6 @@
 """Streams exports of any size as CSV, and builds Excel files of limited size."""
 
+import codecs
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -27,13 +28,14 @@ Read = Callable[[str | None], Page[Any]]
 """A function that returns the page after a cursor. A cursor of None gives the first page."""
 
 
-def as_csv(columns: Sequence[str], read: Read) -> RawResponse:
-    """Stream all rows as CSV, with a header row."""
+def as_csv(columns: Sequence[str], read: Read, *, is_for_excel: bool = False) -> RawResponse:
+    """Stream all rows as CSV, with a header row. Excel needs a byte order mark to read UTF-8."""
 
     def lines(cursor: str | None) -> tuple[bytes, str | None]:
         page = read(cursor)
         header = [columns] if cursor is None else []
-        return csv.lines([*header, *page.items]), page.next
+        mark = codecs.BOM_UTF8 if header and is_for_excel else b""
+        return mark + csv.lines([*header, *page.items]), page.next
 
     return RawResponse.streamed(lines, csv.CONTENT_TYPE)
 

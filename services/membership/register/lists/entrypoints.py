@@ -167,7 +167,7 @@ class ListEntrypoints(EntrypointsBase):
             rows = [[member[column] for column in columns] for member in page.items]
             return Page(rows, page.next)
 
-        return exports.as_csv(list_export.export_header(columns), read)
+        return exports.as_csv(list_export.export_header(columns), read, is_for_excel=True)
 
     @http("GET", "/voting-roll", "membership:roll")
     def export_voting_roll(

@@ -160,7 +160,9 @@ def test_csv_export_of_several_pages_has_and_logs_every_member_once(membership: 
         "/member-list.csv", token=membership.token("membership:export", unit)
     )
 
-    rows = list(csv.DictReader(io.StringIO(export.content.decode())))
+    text = export.content.decode()
+    assert text.rfind("\ufeff") == 0, "Excel needs a byte order mark, and only one"
+    rows = list(csv.DictReader(io.StringIO(text[1:])))
     assert sorted(row["Namn"] for row in rows) == sorted(member["name"] for member in members)
     ids = sorted(member["id"] for member in members)
     for member_id in (ids[0], ids[-1]):  # One from each page.

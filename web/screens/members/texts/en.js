@@ -448,7 +448,7 @@ export default {
   "members.export_about":
     "The file has names, addresses and phone numbers, and shows who belongs to {party.the}. The {role.leadership} and the members see that you exported it. Delete the file when you are done.",
   "members.export_as_csv":
-    "A list this long comes as a CSV file. Open it from within Excel, as Help describes under “Export a list”, because a double click garbles letters and drops leading zeros.",
+    "A list this long comes as a CSV file. Open it from within Excel, as Help describes under “Export a list”, because a double click drops leading zeros.",
   "members.file": "members",
   "members.officials_none":
     "No union office is recorded. Members can enter a union office under My details, or you can enter it on the member's page.",

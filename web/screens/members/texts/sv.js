@@ -458,7 +458,7 @@ export default {
   "members.export_about":
     "Filen har namn, adresser och telefonnummer, och visar vilka som är med i {party.the}. Medlemmarna och den som är {role.leadership} ser att du har exporterat. Radera filen när du är klar.",
   "members.export_as_csv":
-    "En så lång lista blir en CSV-fil. Öppna den inifrån Excel, så som det står i Hjälp under ”Exportera en lista”. Om du dubbelklickar på den blir å, ä och ö fel, och inledande nollor försvinner.",
+    "En så lång lista blir en CSV-fil. Öppna den inifrån Excel, så som det står i Hjälp under ”Exportera en lista”. Om du dubbelklickar på den försvinner inledande nollor.",
   "members.file": "medlemmar",
   "members.officials_none":
     "Inget fackligt uppdrag är inlagt. Medlemmen anger det på sina sidor, eller du på medlemmens sida.",

@@ -17,6 +17,8 @@ from infra.localisation.texts import CATALOGUES
 SERIAL_ZERO = date(1899, 12, 30)
 """The day from which spreadsheets count their serial dates."""
 
+FIRST_YEAR = 1900
+
 ENGLISH_MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec"
 MONTHS = {
     name[:3].casefold(): number
@@ -87,9 +89,14 @@ def read_in_each_order(text: str, years_ahead: int) -> dict[str, date]:
 
 
 def _year(digits: str, years_ahead: int) -> int:
-    """Give a two-digit year its century. In 2026, "26" is 2026, and "27" is 1927 unless ahead."""
+    """Give a two-digit year its century. In 2026, "26" is 2026, and "27" is 1927 unless ahead.
+
+    Raises ValueError for a year that cannot be real, such as "0019" or "5".
+    """
     year = int(digits)
-    if year >= 100:
+    if len(digits) != 2:
+        if year < FIRST_YEAR:
+            raise ValueError("no real year")
         return year
     latest = clock.today().year + years_ahead
     return latest - (latest - year) % 100
@@ -108,6 +115,8 @@ def read_unambiguous(text: str, years_ahead: int) -> Day:
     month = next((MONTHS[word[:3]] for word in words if word[:3] in MONTHS), None)
     numbers = sorted(re.findall(r"\d+", text), key=len)
     if month and len(numbers) == 1:
+        if re.match(r"\d\d?\D", text):
+            raise ValueError("a day without a year")  # Such as "25-mar".
         return Day(date(_year(numbers[0], years_ahead), month, 1), "month")
     if month and len(numbers) == 2:
         day, year = numbers

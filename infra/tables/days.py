@@ -16,6 +16,7 @@ from typing import Literal
 
 from infra.tables.cells import ISO_DAY, plain_number
 from infra.tables.date_formats import (
+    FIRST_YEAR,
     YEAR_IS_LAST,
     YEAR_IS_UNCLEAR,
     Day,
@@ -28,7 +29,6 @@ DateOrder = Literal["dmy", "mdy", "ymd"]
 
 UNCLEAR_ORDER = "The file's dates do not show the order of day, month and year."
 SHAPES = (YEAR_IS_LAST, YEAR_IS_UNCLEAR)
-FIRST_YEAR = 1900
 
 
 class Days:

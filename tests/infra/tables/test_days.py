@@ -54,3 +54,15 @@ def test_text_that_is_no_whole_day_is_refused_with_its_cause(text: str, cause: s
 def test_chosen_order_is_never_overruled(text: str) -> None:
     with pytest.raises(ValueError, match="Not a day in the order mdy"):
         Days([text], dict.fromkeys(SHAPES, "mdy")).exact(text)
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["0000", "0019-00-00", "25/3/0019", "25 mars 0019", "mars 000", "mars 5", "25-mar", "31 feb"],
+)
+@pytest.mark.parametrize("orders", [{}, dict.fromkeys(SHAPES, "dmy")])
+def test_date_without_a_real_year_is_given_none(text: str, orders: dict[str, str]) -> None:
+    with pytest.raises(ValueError):  # noqa: PT011
+        Days([text], orders).parse(text)
+    with pytest.raises(ValueError, match=r"Not a day|no such day"):
+        Days([text], orders).exact(text)

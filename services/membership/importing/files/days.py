@@ -2,10 +2,14 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from datetime import date
 
 from infra.tables import days
 from infra.tables.date_formats import Day, shape_of
 from services.membership.importing.findings import Finding, ask
+
+EPOCH = Day(date(1970, 1, 1))
+"""The date that many programs write in place of an unknown date. Only a birth is believed."""
 
 
 class Days:
@@ -22,6 +26,7 @@ class Days:
         years_ahead: int = 0,
         *,
         must_be_exact: bool = False,
+        is_birth: bool = False,
     ) -> Day:
         """Parse a date, or raise ValueError.
 
@@ -32,4 +37,7 @@ class Days:
             question = ask(self._answers, Finding(shape_of(text), choices=choices, is_open=True))
             blocks_import = must_be_exact and question.is_open
             findings.append(replace(question, detail=text, is_open=blocks_import))
-        return self._days.parse(text, years_ahead)
+        day = self._days.parse(text, years_ahead)
+        if day == EPOCH and not is_birth:
+            raise ValueError("a placeholder")
+        return day

@@ -3,7 +3,6 @@
 import re
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date
 from functools import lru_cache
 from typing import Any
 
@@ -12,7 +11,6 @@ from marshmallow import ValidationError
 from infra.localisation import clock
 from infra.localisation.country.countries import find_country
 from infra.tables.cells import restore
-from infra.tables.date_formats import Day
 from infra.tables.fields import convert
 from infra.validation.partial_dates import with_precision
 from infra.validation.schema import schema_of
@@ -37,9 +35,6 @@ SEVERAL = {
 
 POSTAL_LINE = re.compile(r"(\d[\d ]{2,6}\d) (\D{3,})")
 WHOLE_ADDRESS = re.compile(rf"(.+), ?{POSTAL_LINE.pattern}")
-
-EPOCH = date(1970, 1, 1)
-"""The date that many programs write in place of an unknown date."""
 
 
 @lru_cache(maxsize=8192)
@@ -134,9 +129,7 @@ class FieldCells:
 
     def _read_day(self, field: str, text: str) -> None:
         years_ahead = 1 if field in ("joined_on", "left_on") else 0
-        day = self.days.read(text, self.findings, years_ahead)
-        if field == "joined_on" and day == Day(EPOCH):
-            raise ValueError("a placeholder")
+        day = self.days.read(text, self.findings, years_ahead, is_birth=field == "birth_date")
         if field == "left_on":
             # A month or year counts as its last day. If it has not ended, its first day is used,
             # since a departure in the future would be ignored.

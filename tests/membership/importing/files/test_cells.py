@@ -70,6 +70,15 @@ def test_date_keeps_its_precision(text: str, value: object) -> None:
     assert read(joined_on=text).values.get("joined_on") == value
 
 
+def test_first_day_of_1970_is_real_only_as_a_birthday() -> None:
+    fields = ("birth_date", "joined_on", "left_on", "paid_until")
+    cells = read("Betald till", **dict.fromkeys(fields, "1970-01-01"))
+    assert {field: cells.values[field] for field in fields if field in cells.values} == {
+        "birth_date": date(1970, 1, 1)
+    }
+    assert any(finding.is_open for finding in cells.findings), "it asks whether the member left"
+
+
 @pytest.mark.parametrize(
     ("other", "day", "is_asked"),
     [("25/3/2024", 1, False), ("3/25/2024", 3, False), ("2/3/2024", 1, True)],

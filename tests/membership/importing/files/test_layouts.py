@@ -51,6 +51,7 @@ CELLS = {
         *(("Betaldatum", "2024-02-14"), ("Last payment date", DAY), ("Betalstatus", "Betald")),
         *(("Medlem t.o.m.", "2023-12-31"), ("Membership End Date", "2024-01-31"), ("Fee", "25")),
         *(("Anteckning", "Avliden i maj"), ("Notes", "do not call"), ("Typ", "Ej medlem")),
+        *(("Avliden", "1970-01-01", DAY), ("Avliden", "19000101", DAY)),
         *(("Namn", "Bo Ek (avliden)"), ("Obetald 2024", "x"), ("Payment due", "2099-01-31")),
         *(("TAGS", "volunteer, opt-out"), ("Utträde", "okänt när", "2020-01-01", "2021-01-01")),
         *(

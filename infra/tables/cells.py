@@ -2,7 +2,6 @@
 
 import re
 import unicodedata
-from contextlib import suppress
 
 from infra.localisation.country.personal_numbers import PERSONAL_NUMBERS
 from infra.localisation.country.phones import CALLING_CODE, MAX_NATIONAL_DIGITS
@@ -12,15 +11,27 @@ INVISIBLE = re.compile("[\u00ad\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066
 TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
 """Matches the escapes that force a spreadsheet to treat a value as text."""
 
-MOJIBAKE = re.compile(
-    "(?:Ã|[ÄÅ](?!\xa0))[\x80-\xbf\u0152-\u0192\u02c6\u02dc\u2013-\u2122]|Â\xa0|â€|ï»¿|√[•§∂ÖÑñ©º∏]"
-)
-"""Matches UTF-8 text that was wrongly decoded as Windows-1252, Latin-1 or Mac Roman.
+NULL_WORD = r"\\N|NULL|null|[(<\[](?:NULL|null|NA)[)>\]]|None|NaN|nan|NaT|N/A|n/a|undefined"
+NULL_YEAR = "(?:0000|0001|1601|1753|1900|4501)"
+NULL_DAY = "|".join(
+    (
+        "0{8}|00:00:00|00-00-00",
+        f"{NULL_YEAR}-0?[01]-0?[01]|0?[01]-0?[01]-{NULL_YEAR}",
+        "1899-12-3[01]|(?:3[01]-12|12-3[01])-1899",
+    )
+).replace("-", "[-/.]")
+NULL = re.compile(rf"{NULL_WORD}|(?:{NULL_DAY})(?:[ T][-+:. 0-9APMZ]+)?")
+"""Matches what a database or a program writes for a missing value, or as its zero date.
 
-For example, "Malmö" then becomes "MalmÃ¶".
+The case matters, because "Null" and "Nan" are names.
 """
 
-LOST_LETTER = re.compile(r"\ufffd|Ã[\x80-\xbf…–„]")
+GARBLED = re.compile(
+    "(?:Ã|[ÄÅ](?![\xa0–—”’…»´]))[\x80-\xbf\u0152-\u0192\u02c6\u02dc\u2013-\u2122]"
+    "|Â\xa0|â€|ï»¿|[√ƒ≈├─┼][^\0-\x7f─]"
+)
+"""Matches UTF-8 that was read as Windows, a Mac or DOS would, so that "ö" became "Ã¶" or "√∂"."""
+
 QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")
 ERROR_VALUE = re.compile(r"#+|#N/A|#[A-ZÅÄÖ/0]+[!?]|(?:Err|Fel):[0-9]{3}")
 SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]+")
@@ -47,11 +58,13 @@ HAS_ZERO_CODES = any(re.fullmatch("0[0-9]{3}", unit.code) for unit in PROGRAMME.
 
 
 def clean(text: str) -> str:
-    """Normalise whitespace, repair mojibake, and remove invisible characters and TEXT_MARK."""
+    """Normalise whitespace, remove invisible characters and TEXT_MARK, and empty a NULL."""
     if not text.isascii():
-        text = unicodedata.normalize("NFC", INVISIBLE.sub("", _repair_mojibake(text)))
+        text = unicodedata.normalize("NFC", INVISIBLE.sub("", text))
     text = " ".join(text.split())
-    return TEXT_MARK.sub(r"\1", text) if text.startswith(("'", "=")) else text
+    if text.startswith(("'", "=")):
+        text = TEXT_MARK.sub(r"\1", text)
+    return "" if NULL.fullmatch(text) else text
 
 
 def restore(field: str, text: str) -> str:
@@ -63,7 +76,7 @@ def restore(field: str, text: str) -> str:
         raise ValueError("The cell has an error or a formula without a result. Write the value.")
     if SCIENTIFIC.fullmatch(text):
         raise ValueError("The spreadsheet has rounded the number. Enter it again, as text.")
-    if LOST_LETTER.search(text) or (field == "name" and QUESTION_MARK_IN_WORD.search(text)):
+    if "\ufffd" in text or (field == "name" and QUESTION_MARK_IN_WORD.search(text)):
         raise ValueError("A letter was lost in saving. Correct it, and save as .xlsx or UTF-8.")
     if field not in NUMBER_FIELDS:
         return text
@@ -112,11 +125,3 @@ def _restore_phone(text: str) -> str:
     if not text.startswith(str(CALLING_CODE)):
         raise ValueError("The number has lost its plus sign. Enter it again, as text.")
     return f"+{text}"
-
-
-def _repair_mojibake(text: str) -> str:
-    if MOJIBAKE.search(text):
-        for encoding in ("cp1252", "latin-1", "mac_roman"):
-            with suppress(UnicodeError):
-                return text.encode(encoding).decode()
-    return text

@@ -12,7 +12,7 @@ from functools import cached_property
 from itertools import islice
 from typing import NamedTuple
 
-from infra.tables.cells import clean
+from infra.tables.cells import GARBLED, clean
 from infra.tables.csv_files import read_csv
 from infra.tables.errors import TableError
 from infra.tables.header_rows import (
@@ -40,6 +40,10 @@ IS_HEADER = "The row repeats the header. Remove it."
 NO_RECORD = (IS_TOTAL, IS_HEADER)
 HAS_FEWER_CELLS = "The row has fewer cells than the header. Add the missing ones."
 HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
+IS_GARBLED = (
+    "The row or the header has garbled letters, such as Ã¶ for ö. "
+    "Correct them, or export the file again and import it without opening it."
+)
 
 
 @dataclass(frozen=True)
@@ -87,12 +91,16 @@ class Table:
         return notes
 
     def rows(self) -> Iterator[Row]:
+        has_garbled_header = _is_garbled(self.columns)
         for number, cells in islice(enumerate(self.sheet.read_rows(), 1), self.header_row, None):
             texts = list(map(clean, cells))
             if not any(texts):
                 continue
             if problem := self.sheet.problems.get(number) or self._problem(texts):
                 yield Row(number, texts, {}, problem)
+            elif has_garbled_header or _is_garbled(cells):
+                # Also a column that is left out can say that somebody is dead or protected.
+                yield Row(number, texts, {}, IS_GARBLED)
             else:
                 yield Row(number, texts, self._cells(texts))
 
@@ -174,6 +182,10 @@ def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: 
     is_csv = not sheets[0].name
     remedy = "Choose no sheet." if is_csv else f"Choose one: {names}."
     raise TableError("sheet", f"{path.name} {problem}. {remedy}")
+
+
+def _is_garbled(cells: list[str]) -> bool:
+    return any(not cell.isascii() and GARBLED.search(cell) for cell in cells)
 
 
 def _sheet_label(sheet: Sheet) -> str:

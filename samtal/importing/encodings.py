@@ -29,7 +29,8 @@ def check_encoding(readings: list[Reading], options: TableOptions) -> None:
         )
     raise click.ClickException(
         f"{options.file.name} seems to have a rare encoding. Nothing was imported. "
-        "Give the --encoding that shows the right words."
+        "Give the --encoding that shows the right words. If none does, the file is damaged, "
+        "so export it again."
     )
 
 

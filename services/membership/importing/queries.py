@@ -86,6 +86,7 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
         repeatable_fields=list(REPEATABLE),
         notes=table["notes"],
         readings=readings,
+        chosen_encoding=details.get("layout", {}).get("encoding"),
     )
 
 

@@ -171,7 +171,8 @@ class ImportTableResponse:
     holds the uploader's answers to the latest preview's questions.
 
     If a CSV file is not Unicode, `readings` shows a few accented words in each possible encoding.
-    If they are wrong in the one that `is_used`, read the file again in another.
+    If they are wrong in the one that `is_used`, read the file again in another. `chosen_encoding`
+    is null as long as the encoding is only detected.
     """
 
     sheets: list[str]
@@ -184,6 +185,7 @@ class ImportTableResponse:
     repeatable_fields: list[str]
     notes: list[str]
     readings: list[Reading]
+    chosen_encoding: Encoding | None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -11,10 +11,6 @@ from tests.infra.tables.spreadsheets import SAVED
 @pytest.mark.parametrize(
     ("text", "cleaned"),
     [
-        ("Ã…sa Ã–berg", "Åsa Öberg"),
-        ("Ã\x85sa", "Åsa"),
-        ("M√§rta", "Märta"),
-        ("Å\xa0imiÄ‡", "Šimić"),
         ("Å\xa0Berg", "Å Berg"),
         ("JOÃO", "JOÃO"),
         ("A\u030asa", "Åsa"),
@@ -27,6 +23,24 @@ from tests.infra.tables.spreadsheets import SAVED
 )
 def test_export_artefacts_are_removed_from_cells(text: str, cleaned: str) -> None:
     assert clean(text) == cleaned
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        *("\\N", "NULL", " null ", "(null)", "[NULL]", "None", "NaN", "NaT", "<NA>", "n/a"),
+        *("0000-00-00", "0000-00-00 00:00:00", "00000000", "00.00.0000", "00:00:00", "1900-01-00"),
+        *("0001-01-01T00:00:00Z", "1/1/0001 12:00:00 AM", "1753-01-01 00:00:00.000", "1/0/1900"),
+        *("1899-12-30", "30.12.1899", "12/31/1899", "1900-01-01", "01/01/1900", "4501-01-01"),
+    ],
+)
+def test_another_systems_way_to_write_nothing_is_an_empty_cell(text: str) -> None:
+    assert clean(text) == ""
+
+
+@pytest.mark.parametrize("text", ["Null", "Nan", "NA", "0", "0.00", "19000101", "2019-00-00"])
+def test_value_that_only_resembles_nothing_is_kept(text: str) -> None:
+    assert clean(text) == text
 
 
 @pytest.mark.parametrize(
@@ -71,7 +85,6 @@ def test_phone_number_without_leading_zero_or_plus_is_restored(text: str) -> Non
         ("joined_on", "########", "has an error"),
         ("name", "?imi?", "letter was lost"),
         ("name", "Bj\ufffdrn", "letter was lost"),
-        ("name", "BjÃ¶rn Öberg", "letter was lost"),
         ("phone", "4722123456", "lost its plus sign"),
         ("phone", "-1740629", "calculated"),
     ],
@@ -81,11 +94,9 @@ def test_irreparably_corrupted_values_are_rejected(field: str, text: str, senten
         restore(field, clean(text))
 
 
-def test_csv_saved_as_xlsx_is_repaired_or_refused() -> None:
-    first, second, _ = tables.read(SAVED / "opened_csv.xlsx", lambda text: False).rows()
-    assert first.cells["Namn"] == "Åsa Öberg"
-    with pytest.raises(ValueError, match="rounded"):
-        restore("member_number", second.cells["Medlemsnr"])
+def test_utf8_that_a_spreadsheet_has_opened_in_another_encoding_is_refused() -> None:
+    first, *_ = tables.read(SAVED / "opened_csv.xlsx", lambda text: False).rows()
+    assert (first.problem, first.cells) == (tables.IS_GARBLED, {})
 
 
 @pytest.mark.parametrize(

@@ -44,3 +44,11 @@ def test_encoding_that_cannot_decode_the_whole_file_is_not_offered() -> None:
 
     assert [reading.encoding for reading in readings_of(sheet)] == ["mac_roman", "cp850"]
     assert in_other_encoding(sheet, "cp1252") is None
+
+
+def test_damaged_utf8_looks_right_in_no_encoding() -> None:
+    sheet = sheet_of("Förening\nÅsa Öberg\nJovanović\nBj".encode() + b"\xc3\nBo Ek\n")
+
+    shown = {word for reading in readings_of(sheet) for word in reading.words}
+    assert shown
+    assert shown.isdisjoint({"Förening", "Åsa", "Öberg"})

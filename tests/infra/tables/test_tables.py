@@ -169,6 +169,21 @@ def test_total_is_no_record_but_is_named_and_has_its_cells(tmp_path: Path) -> No
     assert table.notes == ["Totals and repeated headers are not imported: row 4."]
 
 
+@pytest.mark.parametrize("encoding", ["cp1252", "latin-1", "mac_roman", "cp850"])
+def test_rows_with_garbled_letters_are_refused(tmp_path: Path, encoding: str) -> None:
+    garbled = [name.encode().decode(encoding) for name in ("Åke", "Märta", "Jovanović", "Ayşe")]
+    right = ["JOÃO", "Å\xa0Berg", "PITEÅ–NORRA", "”UMEÅ”", "√", "Ayşe"]
+    table = table_from(tmp_path, "\n".join(["name", *garbled, *right]).encode())
+
+    assert [row.problem for row in table.rows()] == [tables.IS_GARBLED] * 4 + [""] * 6
+
+
+def test_no_row_is_read_under_a_garbled_header(tmp_path: Path) -> None:
+    (row,) = table_from(tmp_path, "name;id;SpÃ¤rrmarkering\nBo Ek;1;x".encode()).rows()
+
+    assert row.problem == tables.IS_GARBLED
+
+
 def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
     with pytest.raises(TableError, match="There is no encoding excel"):
         table_from(tmp_path, b"id\n1\n", encoding="excel")

@@ -646,6 +646,25 @@ def test_screened_file_keeps_its_letters(database: Database, vault: Vault, encod
     assert upload.rows[1].values["name"] == "Åsa Öberg"
 
 
+def test_database_dump_gives_no_details_where_it_has_none(database: Database, vault: Vault) -> None:
+    header = "Medlemsnr;Namn;Kommun;c/o;Postort;Födelsedatum;Betald till;Avliden;Sekretess"
+    content = f"{header}\n1;Bo Ek;1280;\\N;\\N;0000-00-00;0000-00-00;1900-01-01;NULL"
+    fields = ["member_number", "name", "unit", "care_of", "city", "birth_date", "paid_until"]
+
+    upload = Upload(database, vault, content=content.encode())
+    upload.preview(fields=[*fields, "reason", None])
+
+    assert upload.rows[0].values == {"member_number": "1", "name": "Bo Ek", "unit": "1280"}
+    assert upload.state.open_questions == 0
+
+
+def test_garbled_row_is_rejected_with_its_cause(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1", "Ayşe Ek".encode().decode("cp1252")), line("2"))
+
+    assert upload.preview().statuses == ["rejected", "created"]
+    assert "garbled" in upload.findings
+
+
 def test_screened_file_shows_only_remaining_words_and_takes_another_encoding(
     database: Database, vault: Vault
 ) -> None:
@@ -653,8 +672,10 @@ def test_screened_file_shows_only_remaining_words_and_takes_another_encoding(
     upload = Upload(database, vault, content=content.encode("cp1252"))
     assert "Åsa" in upload.table.readings[0].words
     assert "Säde" not in str(upload.table)
+    assert upload.table.chosen_encoding is None
 
     upload.read(encoding="mac_roman")
+    assert upload.table.chosen_encoding == "mac_roman"
     assert [reading.is_used for reading in upload.table.readings] == [False, True, False]
     assert "≈sa ÷berg" in str(upload.table.columns)
 

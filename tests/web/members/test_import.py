@@ -1,5 +1,6 @@
 """The import page refuses wrong files, and asks before a file ends many memberships."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -158,3 +159,19 @@ def test_one_choice_changes_the_encoding_and_outlasts_other_corrections(
     windows.click()
     expect(page.get_by_text("Rubrikerna står på rad 2")).to_be_visible()
     expect(page.get_by_text("Märta Sjögård")).to_be_visible()
+
+
+def test_rare_encoding_must_be_chosen(page: Page, embedded: System, tmp_path: Path) -> None:
+    sign_in(page, embedded, "registrar", BRANCH)
+    file = tmp_path / "members.csv"
+    file.write_text("Namn;Ort\nMärta Sjögård;Ängelholm", "mac_roman")
+    page.goto("/members/import")
+    upload(page, file)
+    expect(page.get_by_role("radio").first).to_have_accessible_name(re.compile("Windows"))
+    expect(page.get_by_role("radio", checked=True)).to_have_count(0)
+    expect(page.get_by_role("button", name="Granska resultatet")).to_have_count(0)
+    check_accessibility(page)
+
+    page.get_by_role("radio", name="Äldre Mac").click()
+    click(page, "Granska resultatet")
+    expect(page.get_by_role("button", name="Läs in")).to_be_visible()

@@ -17,6 +17,7 @@ const SENTENCES = /** @type {const} */ ([
   ["hidden_rows", /^Not imported: .*?rows? \(?(?<value>[-\d, …]+)\)?\. The row is hidden/],
   ["long_rows", /^Not imported: .*?rows? \(?(?<value>[-\d, …]+)\)?\. The row has more cells/],
   ["joined_rows", /^Not imported: .*?rows? \(?(?<value>[-\d, …]+)\)?\. A quotation mark/],
+  ["garbled_rows", /^Not imported: .*?rows? \(?(?<value>[-\d, …]+)\)?\. The row or the header has garbled/],
   ["merged_cells", /^Merged cells/],
 ]);
 

@@ -20,7 +20,7 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from infra.core.errors import describe_errors
-from infra.tables.tables import HAS_MORE_CELLS, Row, Table
+from infra.tables.tables import HAS_MORE_CELLS, IS_GARBLED, Row, Table
 from infra.tables.workbooks import HIDDEN_ROW
 from infra.validation.partial_dates import first_day
 from services.membership.importing.field_types import DATE_FIELDS
@@ -41,7 +41,7 @@ from services.membership.member_details.name_words import fold_name
 
 MAX_DITTO_CHARACTERS = 6
 
-CAUSES_BY_PROBLEM = {DROPPED: "protected", HIDDEN_ROW: "hidden"}
+CAUSES_BY_PROBLEM = {DROPPED: "protected", HIDDEN_ROW: "hidden", IS_GARBLED: "garbled"}
 """The cause with which a `Row.problem` rejects its row. All other problems are "broken"."""
 
 

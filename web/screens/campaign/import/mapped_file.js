@@ -7,7 +7,7 @@ import { get, put } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { ApiError, ServiceUnavailableError } from "../../../api/requests.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
-import { renderEncodingChoice } from "../../../features/files/encodings.js";
+import { mustChooseEncoding, renderEncodingChoice } from "../../../features/files/encodings.js";
 import { renderNotes } from "../../../features/files/notes.js";
 import { ValidationError } from "../../../ui/errors.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -133,7 +133,7 @@ export class MappedFile {
     if (!found.sheet && sheets.length) sheets.unshift({ value: "", label: "–" });
     const sheetOptions = { value: found.sheet, onChange: () => reopen({ sheet: f.values.get("sheet") || null }) };
     return html`${sheets.length > 1 ? f.select("sheet", t("import.sheet"), sheets, sheetOptions) : nothing}
-      ${renderNotes(found)}${renderEncodingChoice(found.readings, (encoding) => reopen({ encoding }))}`;
+      ${renderNotes(found)}${renderEncodingChoice(found.readings, chosen.encoding, (encoding) => reopen({ encoding }))}`;
   }
 
   /**
@@ -191,6 +191,8 @@ export class MappedFile {
         throw opening.hasFailed ? new ValidationError({ file: t("columns.not_sent") }) : error;
       });
       opening.found = found;
+      if (mustChooseEncoding(found.readings, opening.chosen.encoding))
+        throw new ValidationError({ file: t("columns.choose_encoding") });
       if (found.problem) throw new ValidationError({ file: PROBLEMS[found.problem.kind] ?? t("columns.not_a_table") });
       return found;
     });

@@ -402,6 +402,7 @@ export default {
     other: "{count} rows repeat others, and were taken as duplicates.",
   },
   "columns.opening": "Reading the file. A whole country's file can take half a minute.",
+  "columns.choose_encoding": "The file's letters can be read in several ways. Choose one below.",
   "columns.choose_sheet": "The file has only hidden sheets. Choose the one to read.",
   "columns.not_sent": "The file could not be sent, or Samtal is busy with other files. Try again in a moment.",
   "columns.other_encoding": "The file's letters cannot be read. Save it as .xlsx.",

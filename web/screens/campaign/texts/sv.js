@@ -394,6 +394,7 @@ export default {
     other: "{count} rader upprepar andra och räknades som dubbletter.",
   },
   "columns.opening": "Läser filen. En fil för hela landet kan ta en halv minut.",
+  "columns.choose_encoding": "Filens bokstäver kan läsas på flera sätt. Välj ett nedan.",
   "columns.choose_sheet": "Filen har bara dolda blad. Välj vilket som ska läsas.",
   "columns.not_sent":
     "Filen gick inte att skicka, eller så är Samtal upptaget med andra filer. Försök igen om en stund.",

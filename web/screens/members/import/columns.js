@@ -6,7 +6,7 @@ import { get, post } from "../../../api/client.js";
 import { limits } from "../../../api/limits/membership.js";
 import { newId } from "../../../api/requests.js";
 import { renderColumnFields } from "../../../features/files/columns.js";
-import { renderEncodingChoice } from "../../../features/files/encodings.js";
+import { mustChooseEncoding, renderEncodingChoice } from "../../../features/files/encodings.js";
 import { renderNotes } from "../../../features/files/notes.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { ValidationError } from "../../../ui/errors.js";
@@ -35,14 +35,14 @@ export const fetchTable = (upload) => get("/membership/imports/{import_id}/table
  * @param {FileTable} table
  * @param {ShowImport} showImport
  */
-export function renderEncodings(upload, { readings, header_row }, showImport) {
+export function renderEncodings(upload, { readings, chosen_encoding, header_row }, showImport) {
   /** @param {FileTable["readings"][number]["encoding"]} encoding */
   const choose = (encoding) =>
     runMutation(async () => {
       const body = { id: newId(), header_row, encoding };
       showImport(await post("/membership/imports/{import_id}/read", { ...importPathOption(upload), body }));
     });
-  return renderEncodingChoice(readings, choose);
+  return renderEncodingChoice(readings, chosen_encoding, choose);
 }
 
 /**
@@ -51,7 +51,7 @@ export function renderEncodings(upload, { readings, header_row }, showImport) {
  * @param {FileTable} table
  * @param {ShowImport} showImport
  */
-export function layoutFormOptions(upload, { sheets, sheet, readings }, showImport) {
+export function layoutFormOptions(upload, { sheets, sheet, readings, chosen_encoding }, showImport) {
   const names = sheets.map((name) => ({ value: name, label: name }));
   const header = { type: "number", isOptional: true, hint: t("import.header_hint"), value: lastHeaderRow };
   return {
@@ -68,7 +68,8 @@ export function layoutFormOptions(upload, { sheets, sheet, readings }, showImpor
         // A sheet's name can end with a space, so compare with the untrimmed value.
         sheet: sheets.find((name) => name === values.get("sheet")) ?? null,
         header_row: values.number("header_row") || null,
-        encoding: readings.find((reading) => reading.is_used)?.encoding ?? null,
+        // After a failure there are no readings, and the chosen encoding may be its cause.
+        encoding: readings.length ? chosen_encoding : null,
       };
       lastHeaderRow = body.header_row;
       showImport(await post("/membership/imports/{import_id}/read", { ...importPathOption(upload), body }));
@@ -121,10 +122,13 @@ export function createColumnsStep(upload, showImport) {
       const label = t(table.sheets.length ? "import.change_sheet" : "import.change_reading");
       const change = () => openFormDialog({ title: label, ...layoutFormOptions(upload, table, showImport) });
       const sheet = table.sheet ? t("import.sheet_is", { sheet: table.sheet }) : "";
+      const rest = mustChooseEncoding(table.readings, table.chosen_encoding)
+        ? html`<div class="buttons">${renderCancelButton(upload)}</div>`
+        : form.render();
       return card(
         { title: t("import.columns"), actions: button(label, change) },
         html`<p class="soft">${sheet} ${t("import.columns_about", { row: table.header_row ?? 1 })}</p>
-          ${renderNotes(table)}${renderEncodings(upload, table, showImport)}${form.render()}`,
+          ${renderNotes(table)}${renderEncodings(upload, table, showImport)}${rest}`,
       );
     });
 }

@@ -47,7 +47,10 @@ USER = "postgres"
 def command(name: str) -> list[str]:
     """The command that runs one of PostgreSQL's programs."""
     image = image_of("postgres")
-    return command_in(image, USER, name) if image else [program(name)]
+    # These clients speak to any version, and the system's start much sooner than the image's.
+    if not image or name in ("psql", "pg_isready"):
+        return [program(name)]
+    return command_in(image, USER, name)
 
 
 def install_clients(folder: Path) -> None:

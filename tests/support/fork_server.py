@@ -16,12 +16,11 @@ import tempfile
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from functools import cache, partial
+from functools import cache
 from importlib import import_module
 from itertools import product
 from pathlib import Path
 from select import select
-from unittest.mock import patch
 
 import orjson
 
@@ -198,8 +197,7 @@ def _import_all(kind: str) -> None:
     if kind == "green":
         import_module("samtal.installation.runner")
         import_module("tests.support.job_control")
-        # `_read_files_in_process` needs this, and each fork would otherwise import it again.
-        import_module("tests.membership.factories.uploads")
+        import_module("tests.support.fork_economies").prepare_forks()
     for service in SERVICES:
         run.service_class(service)
     for name in main.COMMANDS:
@@ -260,13 +258,6 @@ def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outco
     sys.argv = arguments if arguments[0].endswith(".py") else ["samtal", *arguments]
 
 
-def _read_files_in_process() -> None:
-    entrypoints = import_module("services.membership.importing.entrypoints")
-    uploads = import_module("tests.membership.factories.uploads")
-    runner = partial(entrypoints.ImportRunner, run_reader=uploads.read_in_process)
-    patch.object(entrypoints, "ImportRunner", runner).start()
-
-
 if __name__ == "__main__":
     # Create the socket before the runner applies eventlet's monkey patching.
     connection = socket.socket(fileno=int(sys.argv[1]))
@@ -279,12 +270,14 @@ if __name__ == "__main__":
     if kind == "green":
         import_module("tests.support.job_control").install()
         if process.SHARED_VARIABLE in os.environ:
-            _read_files_in_process()
+            import_module("tests.support.fork_economies").share_installation()
         if process.STORED_STATE_VARIABLE in os.environ:
             import_module("tests.web.actions.harness.stored_state").install()
             import_module("tests.web.actions.harness.economies").install()
         if process.CACHED_FILES_VARIABLE in os.environ:
-            import_module("services.access.pages.files").HEADERS["Cache-Control"] = "max-age=86400"
+            files = import_module("services.access.pages.files")
+            files.HEADERS["Cache-Control"] = "max-age=86400"
+            files.load_web_files.cache_clear()
     if sys.argv[0] == "samtal":
         runpy.run_module("samtal", run_name="__main__", alter_sys=True)
     else:

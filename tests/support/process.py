@@ -29,11 +29,13 @@ TIMEOUT_SECONDS = 120.0
 JOBS_PORT_VARIABLE = "TEST_JOBS_PORT"
 SHARED_VARIABLE = "TEST_SHARED_INSTALLATION"
 SHARED = {SHARED_VARIABLE: "1"}
-"""The environment of an installation that tests share. It differs from a real one in two ways:
+"""The environment of an installation that tests share. It differs from a real one in three ways:
 
 - Most jobs run only when a test asks. See `tests.support.job_control`.
-- Membership reads uploaded files itself, which saves starting two processes for each file. The
-  reader then has no memory limit. tests/membership/importing/test_routes.py has the real one.
+- The other jobs and the consumers poll less often while nothing is written.
+- Services read uploaded files themselves, which saves starting processes for each file. The reader
+  then has no memory limit. The routes' tests in tests/membership/importing and
+  tests/campaign/uploads have the real one.
 """
 
 CACHED_FILES_VARIABLE = "TEST_CACHED_FILES"

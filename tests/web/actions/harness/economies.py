@@ -4,7 +4,7 @@ from pathlib import Path
 
 from infra.database import Database
 from infra.events import relay
-from services.access.pages.files import WebFiles
+from services.access.pages.files import WebFiles, load_web_files
 
 FETCHES_COUNT = b"if (!fetchValue) return undefined;"
 """The line of `web/shell/navigation.js` that decides whether the menu fetches a count."""
@@ -17,6 +17,7 @@ def install() -> None:
     Database.waits_for_disk = False
     Database.should_poll = lambda database, polled_at: database.written_at > polled_at
     WebFiles._read_body = _read_body_without_counts
+    load_web_files.cache_clear()
 
 
 def _read_body_without_counts(files: WebFiles, path: Path, name: str) -> bytes:

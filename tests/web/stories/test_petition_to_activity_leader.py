@@ -69,7 +69,8 @@ def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
     phone.get_by_role("link", name="Bli medlem").click()
     send_details(phone, SIGNER, email)
     enter_code(phone, joining_code_sent_to(system, email))
-    expect(phone.get_by_role("button", name="Till Min sida")).to_be_visible()
+    phone.get_by_role("button", name="Till Min sida").click()
+    phone.wait_for_url("/me")
 
 
 def confirm_recruit(chair: Page) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import config
 from infra.config import SERVICES
-from infra.database import Database
+from infra.database import Database, clock_leaps
 from infra.localisation import clock
 from services.mail.sending.transports import _tls_context
 from tests.mail.client import MailSystem
@@ -61,7 +61,8 @@ def mail_harness(
 
 @pytest.fixture
 def travel(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
-    """Move the clock forward, by the arguments of `timedelta`."""
+    """Move the clock forward, by the arguments of `timedelta`. That time has really passed."""
+    monkeypatch.setattr(clock_leaps, "MAX_LEAP", timedelta(days=100 * 365))
 
     def forward(**duration: float) -> None:
         now = clock.now

@@ -25,7 +25,7 @@ from infra.contracts.recipients import (
     Unreachable,
 )
 from infra.core.errors import Unavailable
-from infra.database import Database, clock_leaps
+from infra.database import Database
 from infra.localisation import clock
 from infra.programme.tree import Node, Tree
 from services.mail.messages.deliveries import Delivery
@@ -181,11 +181,6 @@ class MailHarness:
             session.add(new_message(id=uuid4(), kind=kind, **values))
         while prepare_messages(self.database, self.lookups):
             pass
-
-    def confirm_clock(self) -> None:
-        """Say that the time has really passed, so that earlier mail does not wait."""
-        with self.database.transaction() as session:
-            clock_leaps.trust(session, clock.now())
 
     def sender(self) -> Sender:
         reader = ContentReader(

@@ -144,9 +144,9 @@ class Person:
         return self.last.left_on or self.last.places[-1][0]
 
     def keep_one_first_task(self) -> None:
-        """Keep the earliest of several first tasks. If there is none, take the earliest task."""
-        candidates = [task for task in self.tasks if task.first] or self.tasks
-        earliest = min(candidates, key=lambda task: (task.started_on, task.id), default=None)
+        """Flag the earliest task. Among those of one day, a flagged one stays the first."""
+        by_id = sorted(self.tasks, key=lambda task: task.id)
+        earliest = min(by_id, key=lambda task: (task.started_on, not task.first), default=None)
         for task in self.tasks:
             task.first = task is earliest
 
@@ -383,7 +383,7 @@ class Register(RuleBasedStateMachine):
         joined_on = person.last.places[0][0]
         home = person.last.places[-1][1]
         day = self.some_day(data, joined_on)
-        task = Task(uuid4(), home, day, (day - joined_on).days, first=not person.tasks)
+        task = Task(uuid4(), home, day, (day - joined_on).days, first=False)
         request = RoleRequest(
             id=task.id,
             member_id=person.id,
@@ -400,6 +400,7 @@ class Register(RuleBasedStateMachine):
         with self.transaction() as session:
             assert start_role(session, load_tree(session), request).is_new
         person.tasks.append(task)
+        person.keep_one_first_task()
 
     @precondition(lambda self: self.with_tasks())
     @rule(data=st.data())

@@ -22,7 +22,7 @@ ALLOWED = {
     "either": 'runMutation(() => (window.a ? add() : post("/campaign/b", {})));',
     "early_return": "runMutation(() => { if (window.a) return add(); return add(); });",
     "read_first": 'runMutation(() => lookUp("/campaign/b/search", {}).then(add));',
-    "listed_read": 'lookUp("/mail/audience", {});',
+    "listed_read": 'lookUp("/mail/audience", {}); runMutation(add);',
     "recursive_read": "const find = (n) => n && find(n - 1); runMutation(() => add(find(3)));",
 }
 REFUSED = {
@@ -35,8 +35,8 @@ REFUSED = {
     "recursion": "const send = (n) => add().then(() => n && send(n - 1)); runMutation(send);",
     "mutual_recursion": "const a = () => b(); const b = () => add().then(a); runMutation(a);",
     "second_by_look_up": 'runMutation(() => add().then(() => lookUp("/campaign/a", {})));',
-    "only_by_look_up": 'runMutation(() => lookUp("/campaign/a", {}));',
-    "unknown_look_up": "lookUp(window.path, {});",
+    "only_by_look_up": 'runMutation(add); lookUp("/campaign/a", {});',
+    "unknown_look_up": "lookUp(window.path, {}); runMutation(add);",
 }
 
 

@@ -36,7 +36,7 @@ def prepare_forks() -> None:
 def share_installation() -> None:
     """In a fork that tests share, poll only after a write, and start no reader of files."""
     engine.ACTIVE_SECONDS = 1.5
-    engine.RESTING_POLL_SECONDS = 5
+    engine.RESTING_POLL_SECONDS = 3.5
     # Each commit wakes the consumers, so they poll only to retry dead letters.
     local_bus.POLL_INTERVAL_SECONDS = 20
     importing.ImportRunner = lambda *parts: ImportRunner(*parts, run_reader=read_in_process)

@@ -258,7 +258,7 @@ def test_sign_in_does_not_log_secrets(system: ProviderSystem, browser: Device) -
 
 def test_merge_moves_officer_role_to_surviving_account(system: ProviderSystem) -> None:
     system.add_officer("kim", "1284", "welcome_officer")
-    system.add_officer("kimmo", "1285", "welcome_officer")
+    system.add_officer("kimmo", "1284", "study_organiser")
     path = f"/members/{system.members['kim']}/merge"
     assert system.call("POST", "membership", path, {"into": system.members["kimmo"]}).ok
     problem = "/start#problem=no_member"
@@ -266,4 +266,4 @@ def test_merge_moves_officer_role_to_surviving_account(system: ProviderSystem) -
     other = Device(system)
     system.running["access"].wait_for_events("access")
     assert sign_in(other, "kimmo") == "/start#single_sign_on"
-    assert open_roles(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]
+    assert sorted(open_roles(other)) == [("study_organiser", "1284"), ("welcome_officer", "1284")]

@@ -1,7 +1,9 @@
 """Who can read an uploaded file, and for how long it is kept."""
 
 from base64 import b64encode
+from contextlib import closing
 from datetime import timedelta
+from pathlib import Path
 from uuid import UUID
 
 import pytest
@@ -19,6 +21,8 @@ from infra.security.encryption import Cipher
 from services.campaign.uploads import files
 from services.campaign.uploads.schemas import UploadPartRequest, UploadRequest
 from tests.campaign.client import OFFICER, Client
+from tests.campaign.factories.databases import sqlite_database
+from tests.support import fork_server
 from tests.support.process import DATA_KEY
 from tests.support.table_uploads import KEY, read_table, upload_file
 
@@ -42,9 +46,13 @@ def stored_ids(session: Session) -> set[UUID]:
     return set(session.scalars(select(files.Upload.id)))
 
 
-def test_file_of_several_parts_is_read(campaign: Client) -> None:
+@pytest.mark.slow
+def test_file_of_several_parts_is_read(tmp_path: Path) -> None:
+    """A shared installation would not start the reader's own process."""
+    sqlite_database(tmp_path).close()
     padding = b" " * (PART_BYTES // 2) + b"\n"
-    table = read_table(campaign.process, LIST + padding * 2 + b"Bo Ek;Kvarnen 2", ["Adress"])
+    with closing(fork_server.start(["campaign"], tmp_path)) as running:
+        table = read_table(running, LIST + padding * 2 + b"Bo Ek;Kvarnen 2", ["Adress"])
     assert table["rows"] == [["Siv Ek", "Ågatan 4"], ["Bo Ek", "Kvarnen 2"]]
 
 

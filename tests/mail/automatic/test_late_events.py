@@ -36,7 +36,6 @@ def test_missed_mail_is_sent_once_except_to_erased_members(
     history.add("mail_requested", kind="list_exported", to_ids=[kept, erased])
     history.add("member_erased", member_id=erased)
     travel(days=6)
-    mail_harness.confirm_clock()
 
     for _ in range(2):
         repair(mail_harness, history)
@@ -71,7 +70,6 @@ def test_late_notice_to_a_member_is_sent(
     history = History(clock.now())
     history.add("mail_requested", kind="list_exported", to_ids=[chair.person_id])
     travel(days=20)
-    mail_harness.confirm_clock()
 
     repair(mail_harness, history)
     mail_harness.send()
@@ -85,7 +83,6 @@ def test_late_notice_whose_record_is_gone_is_counted(
     history = History(clock.now())
     history.add("mail_requested", kind="membership_changed", to_ids=[uuid4()])
     travel(days=20)
-    mail_harness.confirm_clock()
 
     repair(mail_harness, history)
     mail_harness.send()

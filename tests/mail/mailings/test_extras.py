@@ -161,7 +161,6 @@ def test_scheduled_mailing_chooses_recipients_when_sent(
     assert not smtp.received(early.email)
     late = mail_harness.person()
     travel(days=30)
-    mail_harness.confirm_clock()
     send(mail_harness)
     assert [len(smtp.received(person.email)) for person in (early, late)] == [1, 1]
 

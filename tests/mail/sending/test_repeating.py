@@ -157,7 +157,6 @@ def test_cancellation_is_sent_after_the_relay_was_down_for_weeks(
 ) -> None:
     person = queue(mail_harness, "cancelled", "")
     travel(days=20)
-    mail_harness.confirm_clock()
     mail_harness.send()
     assert len(smtp.received(person.email)) == 1
 

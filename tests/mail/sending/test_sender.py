@@ -162,7 +162,6 @@ def test_mail_waits_for_membership_and_then_expires(mail_harness: MailHarness, t
     mail_harness.send()
     assert mail_harness.state_of(person) == WAITING
     travel(days=8)
-    mail_harness.confirm_clock()
     mail_harness.send()
     assert mail_harness.state_of(person) == Outcome("failed", "expired")
 

@@ -201,7 +201,6 @@ def test_mail_waits_two_days_for_a_source(
     assert sources.read_ids == []
     sources.down = None
     travel(days=2, minutes=1)
-    mail_harness.confirm_clock()
     assert mail_harness.send()
     assert mail_harness.state_of(chair) == Outcome("suppressed", "outdated")
 

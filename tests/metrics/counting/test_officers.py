@@ -244,6 +244,8 @@ def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> Non
     role = "programme_officer"
     person = people.fake_person() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
+    # A party with only one member has not started, so none of its goals would be behind.
+    assert system.call("POST", "membership", "/members", person | people.fake_person()).ok
     request = {"member_id": member, "unit": unit, "role": role, "started_on": "2025-02-01"}
     response = system.call("POST", "membership", "/roles", request)
     assert response.status_code == 201, response.text

@@ -12,6 +12,7 @@ import time_machine
 
 from infra import config
 from infra.config import SERVICES, Config
+from infra.database import clock_leaps
 from infra.localisation import clock
 from samtal.backup import last_backup
 from samtal.backup.nightly import LOGS_FILE_NAME, back_up_if_due
@@ -153,8 +154,9 @@ def test_clock_that_is_years_ahead_prunes_nothing(settings: Config, tmp_path: Pa
 
 
 def test_misdated_backup_expires_a_month_after_it_is_found(
-    settings: Config, tmp_path: Path
+    settings: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(clock_leaps, "MAX_LEAP", timedelta(days=365))  # The month really passes.
     misdated = old_backup(tmp_path, -1000)
     written_at = (clock.now() + timedelta(days=1000)).timestamp()
     os.utime(misdated, (written_at, written_at))

@@ -10,11 +10,8 @@ import nameko.extensions
 import orjson
 from werkzeug.routing import Rule
 
-from infra.config import SERVICES
 from infra.database import engine
 from infra.events import local_bus
-from infra.transport.http import openapi
-from samtal.installation.run import service_class
 from services.access.pages.files import load_web_files
 from services.campaign.uploads import reader as table_reader
 from services.campaign.uploads import reading
@@ -26,8 +23,6 @@ from tests.membership.factories.uploads import read_in_process
 def prepare_forks() -> None:
     """In the fork server, fill the caches that all forks then inherit."""
     load_web_files(is_demo=False)
-    for service in SERVICES:
-        openapi.document(service_class(service))  # This builds the schemas of all routes.
     # werkzeug compiles two functions for each route, which build URLs. Samtal calls neither.
     Rule._compile_builder = lambda *_: _build_no_url
     nameko.extensions.inspect = SimpleNamespace(**vars(inspect) | {"getmembers": _find_extensions})

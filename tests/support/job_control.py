@@ -77,8 +77,14 @@ def containers() -> list[Any]:
 
 def _start(job: Timer) -> None:
     service = job.container.service_name
-    _names[job] = {f"{service}.{job.method_name}"}
+    name = f"{service}.{job.method_name}"
     _locks[job] = Semaphore()
+    if SHARED_VARIABLE in os.environ and any(name in known for known in _names.values()):
+        # One copy of a concurrent job does all the work, and the others would only poll.
+        job.interval, job.eager = NEVER_SECONDS, False
+        _start_timer(job)
+        return
+    _names[job] = {name}
     if job.interval <= FREQUENT_JOB_SECONDS:
         _names[job].add(service)
     would_disturb = SHARED_VARIABLE in os.environ and job.interval > REQUEST_JOB_SECONDS

@@ -25,7 +25,19 @@ FOLDERS = {
 }
 """The least kind of the tests in a folder."""
 
-FILE_MARKER = re.compile(rf"^pytestmark = (?:.*\n )*.*\bmark\.({'|'.join(KINDS)})\b", re.MULTILINE)
+OUTER_SUBJECTS = {
+    "access": {"demo", "webhooks"},
+    "campaign": {"activities", "annual_plans", "areas", "consultations", "members", "proposals"},
+    "infra": {"database", "tables", "transport"},
+    "mail": {"mailings", "to_do"},
+    "membership": {"importing", "joining", "organisation", "privacy", "roles"},
+}
+"""The subjects that `make test` leaves out, unless `TESTS` names a folder that has them.
+
+Their tests are at least slow, and `make test` keeps the core of each service.
+"""
+
+FILE_MARKS = re.compile(r"^pytestmark = .*(?:\n .*)*", re.MULTILINE)
 
 PROGRAMS = {
     "broker": {"rabbitmq"},
@@ -50,6 +62,12 @@ def folder_of(item: pytest.Item) -> str:
     return item.path.relative_to(item.config.rootpath).parts[1]
 
 
+def least_kind_in(path: Path, config: pytest.Config) -> str:
+    """Return the least kind of the tests in a folder or a file, judging by its path."""
+    _, folder, subject, *_ = *path.relative_to(config.rootpath).parts, "", ""
+    return "slow" if subject in OUTER_SUBJECTS.get(folder, ()) else FOLDERS.get(folder, "quick")
+
+
 def fixtures_of(item: pytest.Item) -> set[str]:
     """Return the names of a test's fixtures, and of the parameters that choose a fixture."""
     parameters = set(re.split(r"[][-]", item.name)) & {"embedded", "postgresql", "real"}
@@ -70,7 +88,7 @@ def kind_of(item: pytest.Item) -> str:
         kinds.add("slow")
     if programs_of(item):
         kinds.add("servers")
-    return max({*kinds, FOLDERS.get(folder_of(item), "quick")}, key=KINDS.index)
+    return max({*kinds, least_kind_in(item.path, item.config)}, key=KINDS.index)
 
 
 def chosen_kinds(config: pytest.Config) -> list[str]:
@@ -102,16 +120,17 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Don't even import a folder or a file of a more demanding kind, since that takes time."""
+    """Don't even import a folder or a file whose tests are all left out, since that takes time."""
     if named_paths(config) - {config.rootpath / "tests"}:
         return None
-    least = "quick"
-    if collection_path.parent == config.rootpath / "tests":
-        least = FOLDERS.get(collection_path.name, least)
-    elif collection_path.match("test_*.py"):
-        marker = FILE_MARKER.search(collection_path.read_text("utf-8"))
-        least = marker[1] if marker else least
-    return KINDS.index(least) > max(map(KINDS.index, chosen_kinds(config))) or None
+    marks = {least_kind_in(collection_path, config)}
+    if collection_path.match("test_*.py"):
+        declared = "".join(FILE_MARKS.findall(collection_path.read_text("utf-8")))
+        marks.update(re.findall(r"\bmark\.(\w+)", declared))
+    unwanted = set(KINDS[max(map(KINDS.index, chosen_kinds(config))) + 1 :])
+    if config.getoption("markexpr") == "not extended":
+        unwanted.add("extended")
+    return bool(marks & unwanted) or None
 
 
 @pytest.hookimpl(wrapper=True)

@@ -18,6 +18,8 @@ from infra.service import timer
 from infra.transport.workers import Resources
 from tests.support.databases import new_database
 
+pytestmark = pytest.mark.slow
+
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
 
 

@@ -41,7 +41,7 @@ NO_RECORD = (IS_TOTAL, IS_HEADER)
 HAS_FEWER_CELLS = "The row has fewer cells than the header. Add the missing ones."
 HAS_MORE_CELLS = "The row has more cells than the header. Look for a delimiter in a value."
 IS_GARBLED = (
-    "The row or the header has garbled letters, such as Ã¶ for ö. "
+    "The row or the header has garbled letters, such as Ã¶. "
     "Correct them, or export the file again and import it without opening it."
 )
 

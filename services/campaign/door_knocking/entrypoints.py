@@ -17,14 +17,14 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Problem, invalid
 from infra.database import Created
 from infra.database.paging import Page
-from infra.localisation import clock
-from infra.programme.tree import Tree
-from infra.service import Service, http, timer
-from infra.service.token_revocations import (
+from infra.database.revoked_tokens import (
     check_phone_token,
     is_phone_token_revoked,
     revoke_phone_tokens,
 )
+from infra.localisation import clock
+from infra.programme.tree import Tree
+from infra.service import Service, http, timer
 from infra.transport.http import MAX_BODY, batch
 from infra.transport.http.batch import Batch, BatchItems
 from infra.validation.schema import EmptyRequest, from_attributes

@@ -21,9 +21,9 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Problem
 from infra.database.idempotent_create import HasId
+from infra.database.revoked_tokens import check_phone_not_voided
 from infra.localisation import clock
 from infra.security.caller import Caller
-from infra.service.token_revocations import check_phone_not_voided
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.permissions import check_day, lock_phone, phone_session

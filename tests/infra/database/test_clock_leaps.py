@@ -12,14 +12,13 @@ import time_machine
 from sqlalchemy import select, update
 
 from infra.core.errors import TooManyRequests
-from infra.database import Database, clock_leaps, migrate
+from infra.database import Database, clock_leaps, migrate, revoked_tokens
 from infra.database.attempts import check_attempts, record_attempt
 from infra.database.clock_leaps import HOLD, trusted_now, watch_clock
 from infra.events import dead_letters
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
 from infra.security.caller import Caller
-from infra.service import token_revocations
 
 START = datetime(2027, 3, 1, tzinfo=UTC)
 HOUR = timedelta(hours=1)
@@ -140,11 +139,11 @@ def test_attempt_under_a_wrong_clock_does_not_count(machine: Machine) -> None:
 def test_revocation_under_a_wrong_clock_spares_later_tokens(machine: Machine) -> None:
     machine.waits_at(3 * YEAR)
     with machine.database.transaction() as session:
-        token_revocations.revoke_phone_tokens(session, ["phone"])
+        revoked_tokens.revoke_phone_tokens(session, ["phone"])
     machine.waits_at(HOUR)
     caller: Caller = Mock(subject="phone", issued=clock.now().timestamp())
     with machine.database.read_only() as session:
-        assert not token_revocations.is_phone_token_revoked(session, caller)
+        assert not revoked_tokens.is_phone_token_revoked(session, caller)
 
 
 def test_retry_planned_under_a_wrong_clock_is_due(machine: Machine) -> None:

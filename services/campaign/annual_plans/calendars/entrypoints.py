@@ -4,11 +4,11 @@ from sqlalchemy.orm import Session
 
 from infra.database import Created
 from infra.database.paging import Page
+from infra.database.revoked_tokens import check_may_create_link_token
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.service import Service, http
-from infra.service.token_revocations import check_may_create_link_token
 from infra.transport.http import RawResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import EmptyRequest, from_attributes

@@ -337,8 +337,15 @@ class Register(RuleBasedStateMachine):
             person for person in self.count.of_status("member", "left") if person is not mistake
         ]
         into = data.draw(st.sampled_from(rest))
-        with self.transaction() as session:
-            assert merge_members(session, VAULT, mistake.id, into.id, lambda _: None).has_changed
+        try:
+            with self.transaction() as session:
+                merged = merge_members(session, VAULT, mistake.id, into.id, lambda _: None)
+        except Conflict:
+            # A merge may give nobody a role outside their own unit.
+            home = into.last.places[-1][1]
+            assert any(task.home != home for task in mistake.tasks + into.tasks)
+            return
+        assert merged.has_changed
         self.count.people.remove(mistake)
         self.merges.append((mistake, into, mistake.tasks))
         into.tasks = into.tasks + mistake.tasks

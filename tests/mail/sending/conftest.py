@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from infra.database import clock_leaps
 from infra.localisation import clock
 from services.mail.sending.rate_limit import RateLimiter
 from tests.mail.harness import MailHarness, with_smtp
@@ -34,6 +35,7 @@ def run(mail_harness: MailHarness, monkeypatch: pytest.MonkeyPatch) -> Callable[
     now = [clock.now()]
     monkeypatch.setattr(clock, "now", lambda: now[0])
     monkeypatch.setattr(RateLimiter, "wait", lambda _: None)
+    monkeypatch.setattr(clock_leaps, "MAX_LEAP", timedelta(days=365))  # The time really passes.
 
     def send_for(seconds: int, step: int = 1) -> None:
         for _ in range(0, seconds, step):

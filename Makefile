@@ -17,7 +17,7 @@ run: ## start all services in one process, and fill in the demo
 	@.venv/bin/samtal demo
 
 # These tests are CPU-bound, so more workers than processors would only repeat the test collection.
-test: setup ## run the quick tests of each service's core; TESTS=tests/training runs that folder's quick and slow tests
+test: setup ## run the quick tests; TESTS=tests/training runs that folder's quick and slow tests
 	@scripts/run-tests --kind quick $(if $(TESTS),--kind slow) --numprocesses logical --maxprocesses 4 $(TESTS) $(PYTEST_ARGS)
 
 # The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.

@@ -7,6 +7,7 @@ docs/contributing/tests.md describes the kinds and their make targets.
 
 import re
 from collections.abc import Generator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -25,16 +26,11 @@ FOLDERS = {
 }
 """The least kind of the tests in a folder."""
 
-OUTER_SUBJECTS = {
-    "access": {"demo", "webhooks"},
-    "campaign": {"activities", "annual_plans", "areas", "consultations", "members", "proposals"},
-    "infra": {"database", "tables", "transport"},
-    "mail": {"mailings", "to_do"},
-    "membership": {"importing", "joining", "organisation", "privacy", "roles"},
-}
-"""The subjects that `make test` leaves out, unless `TESTS` names a folder that has them.
+TRANSPORT = "tests/infra/transport"
+EVENTLET_IMPORT = re.compile(r"^(from|import) eventlet", re.MULTILINE)
+"""Tests of the transports, and files with such an import, depend on eventlet.
 
-Their tests are at least slow, and `make test` keeps the core of each service.
+They are at least slow, so that CI runs them on the image's Python, where eventlet differs.
 """
 
 FILE_MARKS = re.compile(r"^pytestmark = .*(?:\n .*)*", re.MULTILINE)
@@ -62,10 +58,14 @@ def folder_of(item: pytest.Item) -> str:
     return item.path.relative_to(item.config.rootpath).parts[1]
 
 
-def least_kind_in(path: Path, config: pytest.Config) -> str:
-    """Return the least kind of the tests in a folder or a file, judging by its path."""
-    _, folder, subject, *_ = *path.relative_to(config.rootpath).parts, "", ""
-    return "slow" if subject in OUTER_SUBJECTS.get(folder, ()) else FOLDERS.get(folder, "quick")
+@cache
+def least_kind_in(path: Path, root: Path) -> str:
+    """Return the least kind of the tests in a folder or a file, without importing it."""
+    for folder, kind in FOLDERS.items():
+        if path.is_relative_to(root / "tests" / folder):
+            return kind
+    imports_eventlet = path.match("test_*.py") and EVENTLET_IMPORT.search(path.read_text("utf-8"))
+    return "slow" if imports_eventlet or path.is_relative_to(root / TRANSPORT) else "quick"
 
 
 def fixtures_of(item: pytest.Item) -> set[str]:
@@ -88,7 +88,7 @@ def kind_of(item: pytest.Item) -> str:
         kinds.add("slow")
     if programs_of(item):
         kinds.add("servers")
-    return max({*kinds, least_kind_in(item.path, item.config)}, key=KINDS.index)
+    return max({*kinds, least_kind_in(item.path, item.config.rootpath)}, key=KINDS.index)
 
 
 def chosen_kinds(config: pytest.Config) -> list[str]:
@@ -123,11 +123,12 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     """Don't even import a folder or a file whose tests are all left out, since that takes time."""
     if named_paths(config) - {config.rootpath / "tests"}:
         return None
-    marks = {least_kind_in(collection_path, config)}
+    marks = {least_kind_in(collection_path, config.rootpath)}
     if collection_path.match("test_*.py"):
         declared = "".join(FILE_MARKS.findall(collection_path.read_text("utf-8")))
         marks.update(re.findall(r"\bmark\.(\w+)", declared))
-    unwanted = set(KINDS[max(map(KINDS.index, chosen_kinds(config))) + 1 :])
+    most_demanding = max(map(KINDS.index, chosen_kinds(config)))
+    unwanted = set(KINDS[most_demanding + 1 :])
     if config.getoption("markexpr") == "not extended":
         unwanted.add("extended")
     return bool(marks & unwanted) or None

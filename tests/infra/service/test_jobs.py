@@ -18,8 +18,6 @@ from infra.service import timer
 from infra.transport.workers import Resources
 from tests.support.databases import new_database
 
-pytestmark = pytest.mark.slow
-
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
 
 

@@ -12,8 +12,6 @@ from services.mail.sending.probe import SmtpRelayProbe
 from tests.mail.harness import MailHarness
 from tests.mail.sending.odd_server import Conversation
 
-pytestmark = pytest.mark.slow
-
 SENT = ("sent", None)
 DEFERRED = ("waiting", "deferred")
 

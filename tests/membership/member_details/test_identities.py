@@ -50,8 +50,6 @@ from tests.membership.factories.members import (
 from tests.support.databases import new_database
 from tests.support.example_counts import max_examples
 
-pytestmark = pytest.mark.slow
-
 NUMBER = "198001021230"
 
 

@@ -30,8 +30,6 @@ from tests.membership.factories.members import (
     transfer,
 )
 
-pytestmark = pytest.mark.slow
-
 CLOSED = "1281"
 SUCCESSOR = "1280"
 OTHER = "0114"

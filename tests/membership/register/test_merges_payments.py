@@ -14,8 +14,6 @@ from services.membership.register.merging.snapshots import MergeDetails
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import stored_member
 
-pytestmark = pytest.mark.slow
-
 LAST, THIS, NEXT = (date(clock.today().year + years, 12, 31) for years in (-1, 0, 1))
 
 

@@ -33,8 +33,6 @@ from tests.metrics.factories import (
 from tests.metrics.feeds import Metrics
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.slow
-
 PERIOD = Period(TODAY.year, TODAY)
 DAY = str(TODAY)
 MOVE = registered("1001", 2, parent="south", valid_from=DAY)
@@ -136,6 +134,7 @@ def test_scoreboard_follows_targets_and_baselines(metrics: Metrics, watcher: Wat
     watcher.expect_change()
 
 
+@pytest.mark.slow
 def test_scoreboard_follows_a_rebuild(metrics: Metrics, watcher: Watcher) -> None:
     Rebuilds(metrics.database, metrics.plan, run_inline).begin(uuid4())
     watcher.expect_change()

@@ -17,7 +17,7 @@ after HOLD, or else putting that clock right would look like a leap.
 
 from datetime import datetime, timedelta
 
-from sqlalchemy import ColumnElement, column, exists, false, select, table, update
+from sqlalchemy import ColumnElement, case, column, exists, false, select, table, update
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.database.columns import Base, UtcDateTime
@@ -97,10 +97,21 @@ def watch_clock(database: Database) -> TrustedTime:
 
 
 def trust(session: Session, instant: datetime) -> None:
-    session.execute(update(TrustedTime).values(trusted_at=instant, doubted_at=None, held_seconds=0))
+    # The length of a hold that ends now stays until the next renewal, for `time_held`.
+    held_seconds = case((TrustedTime.doubted_at.is_(None), 0), else_=TrustedTime.held_seconds)
+    values = {"trusted_at": instant, "doubted_at": None, "held_seconds": held_seconds}
+    session.execute(update(TrustedTime).values(values))
     # A restore under a wrong clock would otherwise stop all sign-ins and mail until that day.
     misdated_restore = _FEED_HEAD.c.restored_at > instant + clock.MAX_AHEAD
     session.execute(update(_FEED_HEAD).where(misdated_restore).values(restored_at=instant))
+
+
+def time_held(session: Session) -> timedelta:
+    """Return for how long the jobs have waited, during a hold and for an hour after it.
+
+    Leave this out of the age of work that has waited, or the hold itself could make it expire.
+    """
+    return timedelta(seconds=read(session).held_seconds)
 
 
 def trusted_now(session: Session) -> datetime:

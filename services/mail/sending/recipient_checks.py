@@ -21,7 +21,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID
 
 import structlog
@@ -78,13 +78,18 @@ class Screening:
                 self.suppress(person_id, "unsubscribed")
 
 
-def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome | None:
-    """Return the outcome for all recipients if the message must not be sent, and otherwise None."""
+def outcome_for_all(
+    message: Message, restored_at: datetime | None, held: timedelta = timedelta()
+) -> Outcome | None:
+    """Return the outcome for all recipients if the message must not be sent, and otherwise None.
+
+    `held` is how long mail has just waited after a leap of the clock, which does not age it.
+    """
     if message.stopped_at is not None:
         return Outcome("suppressed", "stopped")
     if restored_at is not None and message.due_at < restored_at:
         return Outcome("unknown", "restored")
-    if message.due_at + MAX_WAIT < clock.now():
+    if message.due_at + MAX_WAIT + held < clock.now():
         return EXPIRED
     return None
 

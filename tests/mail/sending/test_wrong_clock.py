@@ -36,12 +36,13 @@ def test_queued_mail_waits_out_a_leap_while_new_mail_is_sent(
     assert len(smtp.received(person.email)) == 2
 
 
-def test_after_a_stop_of_three_days_new_mail_goes_at_once_and_the_rest_by_itself(
-    mail_harness: MailHarness, smtp
+@pytest.mark.parametrize("days", [3, 6])
+def test_after_a_stop_new_mail_goes_at_once_and_the_rest_by_itself(
+    mail_harness: MailHarness, smtp, days: int
 ) -> None:
     person = mail_harness.person()
     mail_harness.write()
-    with time_machine.travel(clock.now() + timedelta(days=3), tick=False) as traveller:
+    with time_machine.travel(clock.now() + timedelta(days=days), tick=False) as traveller:
         clock_leaps.watch_clock(mail_harness.database)
         queue_sign_in_mail(mail_harness, person)
         mail_harness.write()

@@ -39,7 +39,7 @@ def share_installation() -> None:
 
 
 def _build_no_url(*_: object, **__: object) -> None:
-    raise NotImplementedError
+    raise AssertionError("A fork cannot build URLs. Remove that economy from `prepare_forks`.")
 
 
 def _find_extensions(extension, is_wanted):

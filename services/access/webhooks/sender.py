@@ -9,7 +9,7 @@ from datetime import datetime
 from functools import cache
 from http import HTTPStatus
 from http.client import HTTPResponse
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import SplitResult
 
 import certifi
@@ -48,9 +48,11 @@ MAX_INTERIM_RESPONSES = 100
 class _FinalResponse(HTTPResponse):
     """Skips interim responses such as 103 Early Hints. Python itself skips only 100 Continue."""
 
+    headers: Any
+
     def begin(self) -> None:
         for _ in range(MAX_INTERIM_RESPONSES):
-            self.headers = None  # type: ignore[assignment]  # Otherwise `begin` reads nothing.
+            self.headers = None  # Otherwise `begin` reads nothing.
             super().begin()
             if not HTTPStatus.PROCESSING <= self.status < HTTPStatus.OK:
                 return

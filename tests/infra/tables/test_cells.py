@@ -96,7 +96,8 @@ def test_irreparably_corrupted_values_are_rejected(field: str, text: str, senten
 
 def test_utf8_that_a_spreadsheet_has_opened_in_another_encoding_is_refused() -> None:
     first, *_ = tables.read(SAVED / "opened_csv.xlsx", lambda text: False).rows()
-    assert (first.problem, first.cells) == (tables.IS_GARBLED, {})
+    assert first.problem == tables.IS_GARBLED
+    assert first.cells == {}
 
 
 @pytest.mark.parametrize(

@@ -146,7 +146,8 @@ def test_comparing_across_branches_is_withheld_only_from_the_newer_record(
     assert [member["personal"]["email"] for member in pair["members"]] == [same["email"]] * 2
     [seen], [hidden] = (membership.access_log(member_id) for member_id in (older, newer))
     assert [seen["is_withheld"], hidden["is_withheld"]] == [False, True]
-    assert (seen["what"], seen["purpose"]) == ("read", "Correction of details")
+    assert seen["what"] == "read"
+    assert seen["purpose"] == "Correction of details"
     assert membership.get(f"{path}&unit=0880", purpose="Jämföra")["members"] == []
     assert membership.send("GET", f"{path}&unit=SE").status_code == 422
 

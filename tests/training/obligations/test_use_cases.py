@@ -160,7 +160,8 @@ def test_obligation_that_was_stored_under_the_wrong_unit_is_moved(session: Sessi
 
     assert units_by_status(session) == {("cancelled", "1281"), ("open", "1280")}
     name, data = published(session, INTRODUCTION)[-1]
-    assert (name, data["unit"]) == ("obligation_moved", "1280")
+    assert name == "obligation_moved"
+    assert data["unit"] == "1280"
 
 
 def test_fulfilled_obligations_are_kept_when_member_leaves(session: Session) -> None:

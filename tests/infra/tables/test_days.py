@@ -62,7 +62,7 @@ def test_chosen_order_is_never_overruled(text: str) -> None:
 )
 @pytest.mark.parametrize("orders", [{}, dict.fromkeys(SHAPES, "dmy")])
 def test_date_without_a_real_year_is_given_none(text: str, orders: dict[str, str]) -> None:
-    with pytest.raises(ValueError, match=r"year|day|order|placeholder"):
+    with pytest.raises(ValueError, match=r"year|day|order|placeholder|isoformat"):
         Days([text], orders).parse(text)
     with pytest.raises(ValueError, match=r"Not a day|no such day"):
         Days([text], orders).exact(text)

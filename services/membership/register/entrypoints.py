@@ -223,11 +223,15 @@ class RegisterEntrypoints(EntrypointsBase):
             departures.end_membership(session, member, body)
         return describe_member(member)
 
-    @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
+    @http("POST", "/members/<uuid:member_id>/leave/void", "membership:write", in_stable_api=True)
     def void_departure(
         self, session: Session, tree: LockedTree, member: Member, body: VoidDepartureRequest
     ) -> RestoredMemberResponse:
-        """Undo a member's mistaken departure, and reopen their roles and mentorships."""
+        """Undo a member's mistaken departure, and reopen their roles and mentorships.
+
+        The membership continues without a gap, and the departure no longer counts. If the member
+        was an officer on leaving, the caller also needs `membership:appoint` for those roles.
+        """
         require_access = partial(self.caller.require_access, tree)
         with guard_revision(member, body.revision):
             refusals = departure_undo.void_departure(

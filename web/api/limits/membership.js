@@ -53,6 +53,7 @@ export const limits = {
   PreviewRequest: {"fields": {"maxItems": 500, "items": {"maxLength": 200}}, "answers": {"maxLength": 1000, "items": {"maxLength": 200}}},
   ProspectPatch: {"revision": {"maxLength": 16}, "name": {"maxLength": 200}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}},
   ProspectRequest: {"unit": {"maxLength": 64}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}, "name": {"maxLength": 200}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}},
+  ReinstateRequest: {"revision": {"maxLength": 16}},
   RejoinRequest: {"revision": {"maxLength": 16}, "unit": {"maxLength": 64}},
   ReplacingAskRequest: {"by": {"maxLength": 64}},
   RevisedMemberPatch: {"revision": {"maxLength": 16}, "name": {"maxLength": 200}, "email": {"maxLength": 254}, "phone": {"maxLength": 40}, "street": {"maxLength": 200}, "postal_code": {"maxLength": 12}, "city": {"maxLength": 200}, "country": {"maxLength": 2}, "personal_number": {"maxLength": 25}, "affiliations": {"maxItems": 100}, "interests": {"maxItems": 20, "items": {"maxLength": 50}}, "competences": {"maxItems": 20, "items": {"maxLength": 50}}, "member_number": {"maxLength": 40}},

@@ -116,7 +116,7 @@ class FoundFee(Fee):
     status: Annotated[str, ChoiceField("member", "left")]
     """Whether the person is a member or has left."""
     revision: str
-    """Send this back only to correct the fee."""
+    """Send this back to correct the fee or to reinstate the member, but not with a payment."""
 
 
 @dataclass(frozen=True, kw_only=True)

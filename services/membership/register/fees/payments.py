@@ -28,6 +28,11 @@ class FeeRequest(Fee, Revised):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ReinstateRequest(Revised):
+    """A request to continue a membership that was ended as unpaid, and has been paid for since."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Exemption:
     is_fee_exempt: bool
 

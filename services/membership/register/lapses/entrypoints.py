@@ -11,8 +11,9 @@ from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
+from services.membership.member_details.revisions import guard_revision
 from services.membership.register.fees import payments
-from services.membership.register.fees.fee_lists import FEES_SCOPE, Fee
+from services.membership.register.fees.fee_lists import FEES_SCOPE, FoundFee, describe_fee
 from services.membership.register.lapses import ending_job, endings, preview
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndingResponse, LapseEnding
@@ -61,13 +62,17 @@ class LapseEntrypoints(EntrypointsBase):
         endings.undo_ending(session, ending)
         return from_attributes(EndingResponse, ending)
 
-    @http("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE)
+    @http("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE, in_stable_api=True)
     def reinstate(
-        self, session: Session, tree: LockedTree, member: Member, body: EmptyRequest
-    ) -> Fee:
-        """Void the departure of somebody who was ended as unpaid, and whose fee covers today."""
-        payments.reinstate(session, tree, member)
-        return Fee(paid_until=member.paid_until)
+        self, session: Session, tree: LockedTree, member: Member, body: payments.ReinstateRequest
+    ) -> FoundFee:
+        """Void the departure of somebody who was ended as unpaid, and whose fee covers today.
+
+        If they were an officer on leaving, the caller also needs `membership:appoint`.
+        """
+        with guard_revision(member, body.revision):
+            payments.reinstate(session, tree, member)
+        return describe_fee(member)
 
     @timer(interval=2, eager=True)
     def advance_lapse_endings(self) -> bool:

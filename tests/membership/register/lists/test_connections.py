@@ -128,3 +128,27 @@ def test_connection_cannot_tell_erased_records_from_unknown_ones(
                 membership.send(method, f"/members/{member_id}{end}", body, token).status_code
                 == 404
             )
+
+
+@pytest.mark.parametrize(("action", "scope"), [("leave/void", "write"), ("reinstate", "fees")])
+def test_connection_takes_back_a_departure_but_not_an_officers(
+    membership: Client, action: str, scope: str
+) -> None:
+    today = str(clock.today())
+    member, officer = (membership.post_member(paid_until=today) for _ in range(2))
+    membership.appoint(officer, "1280", "treasurer")
+    token = membership.token(f"membership:{scope} {STABLE_ONLY}")
+    undo = {"left_on": today} if action == "leave/void" else {}
+    departure = {"left_on": today, "reason": "unpaid"}
+    path, officer_path = (f"/members/{person['id']}" for person in (member, officer))
+    left = membership.post(f"{path}/leave", departure)[1]
+    membership.post(f"{officer_path}/leave", departure)
+
+    stale = membership.post(f"{path}/{action}", undo | {"revision": member["revision"]}, token)[1]
+    back = membership.post(f"{path}/{action}", undo | {"revision": left["revision"]}, token)[1]
+    refused = membership.post(f"{officer_path}/{action}", undo, token)[1]
+
+    assert stale["type"] == "stale_revision"
+    assert (back["status"], back["revision"]) == ("member", membership.get(path)["revision"])
+    assert refused["type"] == "member_holds_role"
+    assert membership.get(officer_path)["status"] == "left"

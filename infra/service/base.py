@@ -8,7 +8,7 @@ mixin inherits from `Service`. `Service` gives them three things:
 - routes for health checks, monitoring, the API's documentation and the event feed
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from datetime import datetime
@@ -30,6 +30,7 @@ from infra.database.change_queries import (
     list_changes,
 )
 from infra.database.queries import subtree_condition
+from infra.database.receipts import delete_expired_receipts
 from infra.events import feed_responses, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
@@ -58,6 +59,7 @@ from infra.service.route_monitor import RouteMonitor, RoutesReport
 from infra.service.schemas import FeedPage, Liveness, OutagesReport, Readiness
 from infra.service.timers import timer
 from infra.service.unit_access import UnitAccess
+from infra.transport.api.repetitions import NoVault, ReceiptVault
 from infra.transport.http import RawResponse, Route, docs_page, not_found, openapi
 from infra.transport.http.entrypoint import http
 from infra.transport.rpc.internal import internal_rpc
@@ -69,9 +71,11 @@ OVERRIDABLE = (
     "check_caller",
     "check_settings",
     "find_page",
+    "find_units_of_people",
     "hosts_others",
     "invalidate_caches",
     "no_erasure_reason",
+    "open_receipt_vault",
     "open_session",
     "prepare",
     "read_gauges",
@@ -175,6 +179,17 @@ class Service(DeadLetters, UnitAccess):
         """Open the transaction that a route's method gets as `session`."""
         return self.database.transaction() if route.writes else self.database.read_only()
 
+    def open_receipt_vault(self) -> ReceiptVault:
+        """Return what protects the receipts. A service with encrypted records overrides this."""
+        return NoVault()
+
+    def find_units_of_people(self, session: Session, ids: Collection[UUID]) -> Mapping[UUID, str]:
+        """Return the present units of the people among `ids`, if access to records follows them.
+
+        A repeated write's answer is withheld when one of them has left the caller's units.
+        """
+        return {}
+
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
@@ -275,6 +290,11 @@ class Service(DeadLetters, UnitAccess):
         with self.database.transaction() as session:
             delete_expired_attempts(session)
             return delete_expired_changes(session)
+
+    @timer(interval=3600, eager=True)
+    def delete_old_receipts(self) -> bool:
+        with self.database.transaction() as session:
+            return delete_expired_receipts(session)
 
     @http(
         "GET",

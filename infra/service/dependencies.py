@@ -8,6 +8,7 @@ The entrypoint describes the work in `worker_ctx.data`. Besides the ids for trac
 
 - `caller`: the Caller, if the request had an access token
 - `client`: the IP address, if the request had none
+- `keyed_write`: the KeyedWrite, if a system sent its write with an `Idempotency-Key`
 - `pause`: for a heavy batch request, the Pause with which it lets other batches run while it waits
 """
 
@@ -147,6 +148,7 @@ class CallerProvider(DependencyProvider):
             service=worker_ctx.service_name,
             client=data.get("client"),
             is_stable_operation=route is not None and route.in_stable_api,
+            keyed_write=data.get("keyed_write"),
         )
         caller = data.get("caller")
         if caller is None:

@@ -77,6 +77,9 @@ class EntrypointsBase(Service):
         sender = context.current().sender or ""
         return self.vaults.open(self.database, sender)
 
+    def open_receipt_vault(self) -> Vault:
+        return self.open_vault()
+
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
         """Return the unit tree. If `lock` is true, block changes to the tree until the commit."""
         return self.tree.get(session, lock=lock)

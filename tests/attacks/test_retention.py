@@ -31,6 +31,7 @@ PAST_EVERY_PERIOD = max(vars(RETENTION).values()) + timedelta(days=30)
 WITHOUT_PEOPLE = {
     "membership blind_key.sealed",  # A cryptographic key.
     "membership import_memory.content",  # Column headings, and the spellings of units.
+    "membership receipt.content",  # The answer to a write, which has no name or contact details.
 }
 """The encrypted columns that hold nobody's details. The test must fill all others."""
 

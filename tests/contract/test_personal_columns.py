@@ -70,7 +70,7 @@ THINGS = re.compile(
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|role|series"
     r"|departure_request"
     r"|session|signup|first_signup|statement|task|template|upload|wave|plan|about)_id"
-    r"|(completion|earlier_offer|save)_id"
+    r"|(completion|earlier_offer|receipt|save)_id"
     r"|id|corrects|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""
@@ -80,6 +80,10 @@ NAMING_TEXTS = re.compile(r"(.*_)?(by|who|creator|assignee|volunteer|caller|owne
 
 NO_PERSON = {
     "access code.used_by": "a phone",
+    **dict.fromkeys(
+        (f"{service} receipt_mention.mentioned_id" for service in ("access", "mail", "metrics")),
+        "no stable write of the service concerns a person",
+    ),
     "membership erased_index.identified_by": "a unit",
     "membership member.identified_by": "a unit",
     "membership member.prospect_id": "the member's own, which `field_rules.py` covers",
@@ -99,7 +103,11 @@ LINKS = "anybody can send a stranger's details by their own link, and would see 
 RESEMBLES = "it would tell that somebody similar is or was a member"
 EARLIER_ID = "the id from before a merge, in a row that is handled by its `member_id`"
 UNDO_NOTE = "a note for undoing a merge or a departure"
+RECEIPT_MENTIONS = [
+    f"{service} receipt_mention.mentioned_id" for service in ("campaign", "membership", "training")
+]
 NOT_EXPORTED = {
+    **dict.fromkeys(RECEIPT_MENTIONS, "an earlier copy of an exported record, kept for two days"),
     "campaign area_assignment.recorded_for": EARLIER_ID,
     "campaign conversation.recorded_for": EARLIER_ID,
     "campaign taken_record.recorded_for": UNDO_NOTE,
@@ -284,6 +292,7 @@ COLUMNS_BY_REASON_TO_STAY = {
         "access known_role.member_id",
         "access webhook.owner_id",
     ),
+    "it finds an answer that was given under that id": RECEIPT_MENTIONS,
     "an erased member cannot be merged": (
         "access erased_member.member_id",
         "mail erased_member.member_id",

@@ -19,7 +19,7 @@ docs/contributing/add-a-route.md has a complete example.
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
-from functools import wraps
+from functools import partial, wraps
 from inspect import Parameter, Signature, signature
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
@@ -29,9 +29,11 @@ from infra.database import Base
 from infra.database.change_log import Action, recording
 from infra.database.queries import get_row
 from infra.programme.tree import Tree
+from infra.security import context
 from infra.security.caller import Caller
 from infra.transport.api import change_entries
 from infra.transport.api.declaration import Route
+from infra.transport.api.repetitions import Attempt
 
 REQUEST_PARTS = ("body", "query", "headers", "parameters")
 
@@ -100,6 +102,8 @@ class Arguments:
         name = self.method.__name__
         if self.locks_tree and not (self.route.writes and self.takes_session):
             raise TypeError(f"{name} locks the tree, so it needs a `session` that writes.")
+        if self.route.takes_key and not self.takes_session:
+            raise TypeError(f"Give {name} a `session`, because a stable write stores a receipt.")
         if self.rows and self.route.writes and not self.takes_session:
             raise TypeError(f"Give {name} a `session`, or its changes are not stored.")
 
@@ -132,20 +136,32 @@ class Arguments:
         if "vault" in self.parameter_names:
             # Open the vault before the session, because the first call may start a transaction.
             values["vault"] = service.open_vault()
+        attempt = self._begin_attempt(service, request)
         action = self._begin_action(service, request)
         with recording(action):
             if self.takes_session:
                 with service.open_session(self.route, values) as session:
-                    values["session"] = session
-                    values |= self._authorise_and_load_rows(
-                        service, session, request, lock=self.route.writes
-                    )
-                    return self._run(service, values, action)
+                    run = partial(self._run_in, session, service, values, action)
+                    return attempt.run_once(session, run) if attempt else run()
             # This method opens its own transactions, so the checks get a short one before it.
             if self._needs_tree(request):
                 with service.database.read_only() as session:
                     values |= self._authorise_and_load_rows(service, session, request, lock=False)
             return self._run(service, values, action)
+
+    def _run_in(
+        self, session: Session, service: Any, values: Mapping[str, Any], action: Action | None
+    ) -> Any:
+        rows = self._authorise_and_load_rows(service, session, values, lock=self.route.writes)
+        return self._run(service, {**values, **rows, "session": session}, action)
+
+    def _begin_attempt(self, service: Any, request: Mapping[str, Any]) -> Attempt | None:
+        """Prepare for a write that has an `Idempotency-Key`. Call this outside a transaction."""
+        write = context.current().keyed_write
+        if write is None:
+            return None
+        path_values = {name: request[name] for name in self.route.path_variables}
+        return Attempt(service, self.route, write, service.open_receipt_vault(), path_values)
 
     def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
         """Describe the request for the change log, unless the route is not logged there."""

@@ -33,16 +33,21 @@ Even the largest batches have fewer.
 
 PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
 
+IDEMPOTENCY_KEY = "Idempotency-Key"
+
 USE_REVISION = "To detect a concurrent change, send `revision` in the body, if the record has one."
 USE_ID = "To avoid a duplicate, choose the `id` of what you create, and send it in the body."
 UNSUPPORTED_HEADERS = {
     "If-Match": USE_REVISION,
     "If-Unmodified-Since": USE_REVISION,
     "If-None-Match": USE_ID,
-    "Idempotency-Key": USE_ID,
+    IDEMPOTENCY_KEY: USE_ID,
     "Content-Range": "Send the whole body in one request.",
 }
-"""The headers that a write must not ignore, because its sender relies on them, with remedies."""
+"""The headers that a write must not ignore, because its sender relies on them, with remedies.
+
+IDEMPOTENCY_KEY is supported where the write gets a receipt.
+"""
 
 ChangeLog = Literal["long", "short"] | None
 """How long the change log keeps the entry about a request, or None if it gets no entry.
@@ -73,6 +78,8 @@ class Route:
     """The class that the response is serialised with. Not used for a `RawResponse`."""
     many: bool = False
     """Whether the method returns a Page. If so, `response` describes one item."""
+    is_batch: bool = False
+    """Whether the body has items that are stored in several transactions."""
     creates: bool = False
     """Whether the route can respond with 201 Created."""
     in_stable_api: bool = False
@@ -114,6 +121,15 @@ class Route:
         """Whether the route takes a batch or a long list, rather than a single object."""
         return self.max_body > SMALL_BODY
 
+    @property
+    def takes_key(self) -> bool:
+        """Whether a system can send an `Idempotency-Key`. A batch relies on its items' ids."""
+        return self.in_stable_api and self.writes and self.method != "GET" and not self.is_batch
+
+    def gives_receipt_to(self, caller: Caller | None) -> bool:
+        """Whether the caller's key is honoured. That of a member's or volunteer's page is not."""
+        return self.takes_key and caller is not None and not (caller.person or caller.session)
+
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
@@ -122,16 +138,18 @@ class Route:
         if STABLE_ONLY in caller.scopes and not self.in_stable_api:
             raise Forbidden("The operation is internal. A connection can call those at /docs.")
 
-    def check_headers(self, names: Container[str]) -> None:
+    def check_headers(self, names: Container[str], caller: Caller | None) -> None:
         """Raise Invalid if a write has an unsupported header. `names` are in lower case."""
         only_reads = self.method == "GET" or (self.method == "POST" and not self.writes)
         if only_reads:
             return
         for name, remedy in UNSUPPORTED_HEADERS.items():
+            if name.lower() not in names:
+                continue
             # Some versions of Firefox add an Idempotency-Key unasked, so browsers may send it.
-            is_from_browser = name == "Idempotency-Key" and "origin" in names
-            if name.lower() in names and not is_from_browser:
-                raise invalid(name, f"{name} is not supported, so leave it out. {remedy}")
+            if name == IDEMPOTENCY_KEY and (self.gives_receipt_to(caller) or "origin" in names):
+                continue
+            raise invalid(name, f"{name} is not supported here, so leave it out. {remedy}")
 
     def load(
         self, caller: Caller | None, query: Mapping[str, str], headers: Mapping[str, str], body: Any

@@ -17,6 +17,7 @@ from infra.security.context import Client
 from infra.transport.api.admission import Admission
 from infra.transport.api.arguments import Arguments
 from infra.transport.api.declaration import (
+    IDEMPOTENCY_KEY,
     MAX_BODY,
     MAX_VALUES,
     SMALL_BODY,
@@ -25,6 +26,7 @@ from infra.transport.api.declaration import (
     parse_body,
 )
 from infra.transport.api.event_wait import with_event_wait
+from infra.transport.api.repetitions import read_key
 from infra.transport.api.results import RawResponse
 from infra.transport.http.batch import Batch
 from infra.transport.http.requests import (
@@ -101,13 +103,15 @@ def _with_type_hints(
     """
     hints = get_type_hints(function)
     container, content = _split_result(hints["return"])
+    is_batch = _is_batch(hints.get("body"))
     return replace(
         route,
         body=hints.get("body"),
         query=hints.get("query"),
         headers=hints.get("headers"),
         has_parameters="parameters" in hints,
-        max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
+        max_body=max_body or (MAX_BODY if is_batch else SMALL_BODY),
+        is_batch=is_batch,
         response=response or (content if _has_schema(content) else None),
         many=container is Page,
         creates=container is Created,
@@ -122,7 +126,7 @@ def _expose(function: Method, route: Route) -> Method:
     wrapped = arguments.wrap()
     # `with_event_wait` runs the whole method again if a late event may have caused a refusal.
     # A batch has committed some parts by then, so `store_items` repeats only the refused items.
-    if not _is_batch(route.body):
+    if not route.is_batch:
         wrapped = with_event_wait(wrapped)
     # Any argument can be personal data, and so can a member's id in a path.
     sensitive = tuple(arguments.request_names)
@@ -187,7 +191,7 @@ class HttpEntrypoint(HttpRequestHandler):
     def _respond(self, request: Any, caller: Caller | None, body: bytes) -> Response:
         route = self.route
         parameters = read_parameters(request) if route.has_parameters else None
-        route.check_headers(request.headers)
+        route.check_headers(request.headers, caller)
         with self.admission.admit(route, len(body)) as pause:
             query = single_values(request) if route.query else {}
             headers = decoded_headers(request) if route.headers else {}
@@ -199,5 +203,15 @@ class HttpEntrypoint(HttpRequestHandler):
                 if caller is not None:
                     self.container.service_cls.check_caller(self.resources.database, caller)
                 client = None if caller else Client(client_address(request))
-                result = run_worker(self, (), arguments, caller=caller, client=client, pause=pause)
+                key = request.headers.get(IDEMPOTENCY_KEY)
+                write = read_key(route, caller, key, request.path_values, query, sent)
+                result = run_worker(
+                    self,
+                    (),
+                    arguments,
+                    caller=caller,
+                    client=client,
+                    pause=pause,
+                    keyed_write=write,
+                )
             return response_to(request, result, route.response)

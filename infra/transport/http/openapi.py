@@ -12,7 +12,7 @@ from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.core.error_codes import ERROR_CODES
 from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
-from infra.transport.api.declaration import PATH_VARIABLE, Route
+from infra.transport.api.declaration import IDEMPOTENCY_KEY, PATH_VARIABLE, Route
 from infra.transport.http.entrypoint import HttpEntrypoint
 from infra.transport.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.transport.http.openapi_examples import add_example
@@ -92,6 +92,14 @@ UNAVAILABLE = {
     "headers": {
         "Retry-After": {"description": "The seconds to wait.", "schema": {"type": "integer"}}
     },
+}
+KEY_PARAMETER = {
+    "name": IDEMPOTENCY_KEY,
+    "in": "header",
+    "required": False,
+    "description": "A value of your own that identifies this write, such as a UUID. For two days, "
+    "a repetition with the same key changes nothing, and gets the first answer.",
+    "schema": {"type": "string", "minLength": 1, "maxLength": 255},
 }
 
 
@@ -184,6 +192,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
             *map(schemas.path_parameter, PATH_VARIABLE.finditer(route.url)),
             *schemas.parameters(route.query, "query"),
             *schemas.parameters(route.headers, "header"),
+            *([KEY_PARAMETER] if route.takes_key else []),
         ],
         "responses": {
             **dict.fromkeys(success_statuses, done),

@@ -15,7 +15,14 @@ from infra.formats import json
 from infra.observability import outages, route_outcomes, telemetry, tracing
 from infra.security import context
 from infra.transport.api.admission import Admission
-from infra.transport.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
+from infra.transport.api.declaration import (
+    IDEMPOTENCY_KEY,
+    PATH_VARIABLE,
+    Route,
+    check_size,
+    parse_body,
+)
+from infra.transport.api.repetitions import read_key
 from infra.transport.api.results import RawResponse, as_json, as_problem
 from infra.transport.rpc.server import RpcServer
 from infra.transport.rpc.signature import RpcSignature
@@ -34,9 +41,10 @@ NAMEKO_ERRORS = (IncorrectSignature, MalformedRequest)
 class RpcEntrypoint(Entrypoint):
     """Runs a route's method in a worker, with the same checks as over HTTP.
 
-    `RpcSignature` says which arguments a call takes. Its token is `auth_token` in the context data.
-    Of the other context data, only a valid `correlation_id` and `traceparent` reach the worker. The
-    rest is free text, which the worker's own calls would pass on.
+    `RpcSignature` says which arguments a call takes. Its token is `auth_token` in the context data,
+    and `idempotency_key` there stands for the header. Of the other context data, only a valid
+    `correlation_id` and `traceparent` reach the worker. The rest is free text, which the worker's
+    own calls would pass on.
     """
 
     server = RpcServer()
@@ -133,11 +141,18 @@ class RpcEntrypoint(Entrypoint):
             arguments = _path_values(route, parts["path"])
             caller.check_resource(arguments.values())
             http_headers = {name.lower(): text for name, text in _texts(parts, "headers").items()}
-            route.check_headers(http_headers)
+            if (key := headers.get("nameko.idempotency_key")) is not None:
+                http_headers.setdefault(IDEMPOTENCY_KEY.lower(), key)
+            route.check_headers(http_headers, caller)
             with route.logging_refusal(arguments, parts["body"]):
-                loaded = route.load(caller, _texts(parts, "query"), http_headers, parts["body"])
+                query = _texts(parts, "query")
+                loaded = route.load(caller, query, http_headers, parts["body"])
                 self.container.service_cls.check_caller(self.resources.database, caller)
-                result = run_worker(self, (), arguments | loaded, caller=caller, pause=pause)
+                key = http_headers.get(IDEMPOTENCY_KEY.lower())
+                write = read_key(route, caller, key, arguments, query, parts["body"])
+                result = run_worker(
+                    self, (), arguments | loaded, caller=caller, pause=pause, keyed_write=write
+                )
             if isinstance(result, RawResponse) and isinstance(result.body, bytes):
                 return result.body
             return as_json(result, route.response)

@@ -12,6 +12,7 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
+from infra.database.receipts import erase_receipts
 from infra.domain.organisation.departures import JoinedData, LeftData, departed
 from infra.events.event import Event
 from services.campaign.activities.attendance import link_prospects
@@ -125,6 +126,7 @@ def erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_seats(session, ids_with_duplicates)
     erase_leaders_in_edits(session, ids_with_duplicates)
     delete_taken(session, ids_with_duplicates)
+    erase_receipts(session, *ids_with_duplicates)
     cancel_hosted_by(session, member_ids)
     release_leaders(session, member_ids)
     session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))

@@ -10,12 +10,12 @@ also ask for the passkey themselves, after that check, which is why `needs_recen
 They write to the audit log in place of the change log (`change_log_retention=None`).
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import select, union_all
 from sqlalchemy.orm import Session
 
 from infra.contracts.call import Call
@@ -131,6 +131,11 @@ def _own_ids(session: Session) -> list[UUID]:
 
 
 class PrivacyEntrypoints(EntrypointsBase):
+    def find_units_of_people(self, session: Session, ids: Collection[UUID]) -> Mapping[UUID, str]:
+        prospects = select(Prospect.id, Prospect.unit).where(Prospect.id.in_(ids))
+        members = select(Member.id, Member.unit).where(Member.id.in_(ids))
+        return {row.id: row.unit for row in session.execute(union_all(prospects, members))}
+
     @http("GET", "/me/access-log", "me")
     def list_my_access_log(
         self, session: Session, tree: Tree, vault: Vault, query: AccessQuery

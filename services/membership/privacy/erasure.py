@@ -21,6 +21,7 @@ from infra.database import Updated
 from infra.database.changes import note_changed
 from infra.database.clock_leaps import trusted_now
 from infra.database.queries import get_row
+from infra.database.receipts import erase_receipts
 from infra.domain.organisation.units import load_tree
 from infra.events import outbox
 from infra.localisation import clock
@@ -111,6 +112,7 @@ ERASE_FUNCTIONS: tuple[EraseFunction, ...] = (
     erase_changes,  # Old values that the fee system may still have.
     erase_ended_lapse,
     erase_references,  # Their id in other people's records, such as a recruit's.
+    erase_receipts,  # The answers that are kept for systems that repeat a write.
 )
 """The functions that erase members' data, one per feature. The access and audit logs are kept."""
 

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
 from infra.database import Base, insert_all, update_all
+from infra.database.receipts import Receipt
 from infra.security.encryption import Cipher
 from services.membership.importing.erasure import ROW_INDEXES
 from services.membership.importing.stored_rows import ImportRow, findings_of
@@ -59,6 +60,7 @@ INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
     SupportAgreement: ("digest",),
     Nomination: ("digest", "first_name_index", "last_name_index"),
     ImportRow: ROW_INDEXES,
+    Receipt: ("key_index",),
 }
 """The columns that store a result of `Vault.index` or `Vault.digest`, outside the primary key."""
 

@@ -10,6 +10,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base, Database, update_all
+from infra.database.receipts import Receipt
 from infra.security.encryption import Cipher
 from services.membership.importing.memory import ImportMemory
 from services.membership.importing.models import Import
@@ -51,6 +52,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     ImportMemory.content,
     ImportPiece.content,
     ImportRow.content,
+    Receipt.content,
     # Rotate this column last. The service checks its keys against it at startup, so the old key
     # remains required until rotation is complete.
     BlindKey.sealed,

@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.database.changes import note_changed
+from infra.database.receipts import erase_receipts
 from infra.domain.organisation.departures import JoinedData, LeftData, MemberData, store_departures
 from infra.events.event import Event
 from infra.validation.fields import UnitCode
@@ -135,3 +136,4 @@ def erase_members(session: Session, members: Collection[UUID]) -> None:
     erase_participants(session, erased_ids)
     erase_offer_details(session, erased_ids)
     erase_restorations(session, erased_ids)
+    erase_receipts(session, *erased_ids)

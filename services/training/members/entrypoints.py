@@ -1,5 +1,8 @@
 """Handlers for membership's events about a member, and the internal calls for personal data."""
 
+from collections.abc import Collection, Mapping
+from uuid import UUID
+
 from sqlalchemy.orm import Session
 
 from infra.contracts.privacy import (
@@ -17,6 +20,7 @@ from infra.domain.organisation.merges import MergeData
 from infra.events.event import Event
 from infra.service import PersonExports, event_handler, internal_rpc
 from infra.service.token_revocations import TokenRevocations
+from services.training.known_members import load_members
 from services.training.members import changes, merges
 from services.training.members.privacy import SECTIONS, find_seats, history_of
 from services.training.members.restorations import list_not_restored, restore_seat_offers
@@ -27,6 +31,10 @@ from services.training.obligations.schemas import JoinedSourceData
 
 class MemberEntrypoints(PersonExports, TokenRevocations):
     export_sections = SECTIONS
+
+    def find_units_of_people(self, session: Session, ids: Collection[UUID]) -> Mapping[UUID, str]:
+        members = load_members(session, ids)
+        return {member_id: member.unit for member_id, member in members.items() if member.unit}
 
     @internal_rpc(GET_HISTORY["training"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:

@@ -116,6 +116,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "import_memory.content": 0,
             "import_piece.content": 0,
             "import_row.content": 0,
+            "receipt.content": 0,
         }
 
     first, second = (list(rotate_rows(database, KEYS)) for _ in "12")
@@ -193,7 +194,7 @@ def test_every_encrypted_or_indexed_column_is_listed_for_rotation() -> None:
     tables = [
         cast("Table", mapper.local_table)
         for mapper in Base.registry.mappers
-        if mapper.class_.__module__.startswith("services.membership.")
+        if mapper.class_.__module__.startswith(("services.membership.", "infra.database.receipts"))
     ]
     of_bytes = {
         f"{table.name}.{column.name}"

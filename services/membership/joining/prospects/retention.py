@@ -9,6 +9,7 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.database.job_records import take_batch
+from infra.database.receipts import erase_receipts
 from infra.events import outbox
 from infra.localisation import clock
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
@@ -132,6 +133,7 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 
 def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
     erase_prospect_names(session, prospects)
+    erase_receipts(session, *prospects)
     non_member_ids = without_members(session, prospects)
     delete_flags(session, non_member_ids)
     # A withdrawal publishes ProspectWithdrawn instead.

@@ -121,7 +121,7 @@ def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
 
 
 def test_unsupported_header_is_refused_as_over_http(membership: Any) -> None:
-    error = refusal(membership.join, **joining(), headers={"Idempotency-Key": "1"})
+    error = refusal(membership.join, **joining(), headers={"If-None-Match": "*"})
     assert "choose the `id`" in error.value
     assert membership.join(**joining(), headers={"Prefer": "return=minimal"})["id"]
 

@@ -16,6 +16,8 @@ SHORT_LIVED = {
     "unchecked_reading": "a job's queue, which it empties within seconds",
     "job_fault": "until the job's next successful run",
     "route_fault": "until the route's next successful request",
+    "receipt": "for two days, until a system can no longer repeat its write",
+    "receipt_mention": "as the receipt",
     "smtp_relay": "until the relay accepts a message",
     "quota_use": "for one period of the mail quota",
     "code": "for minutes, until a volunteer types it",

@@ -19,6 +19,7 @@ from typing import Any, Generic, Protocol, TypeVar, cast
 from uuid import UUID
 
 import orjson
+from sqlalchemy import ColumnElement
 from sqlalchemy.orm import Mapped, Session
 
 from infra.core.errors import Conflict, Problem
@@ -43,6 +44,11 @@ class Replayable(Base):
 
     def __init__(self, **values: Any) -> None:
         super().__init__(**values, sender=_digest_of_sender(context.current().sender))
+
+    @classmethod
+    def created_by_caller_condition(cls) -> ColumnElement[bool]:
+        """Build a filter for the rows that the current caller created."""
+        return cls.sender == _digest_of_sender(context.current().sender)
 
 
 @lru_cache

@@ -62,6 +62,7 @@ MEANINGS = {
     "online": "Whether `arena` is `online`.",
     "conversation.held_on": "The day of the conversations.",
     "conversation.count": "The number of conversations in the report.",
+    "corrects": "The voided report that this one replaces. Its own event has subtracted it.",
     "campaign_id": "The campaign that the conversations were part of.",
     # Activities
     "activity_id": "The activity's id.",

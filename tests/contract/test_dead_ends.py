@@ -23,7 +23,7 @@ pytestmark = pytest.mark.slow
 
 OTHER_NAMES = {
     "activity_id": {"series_id"},
-    "conversation_id": {"corrects"},
+    "conversation_id": {"corrects", "corrected_by"},
     "course_id": {"required"},
     "member_id": {"absent", "into_id", "leader_id", "merged_into", "recruited_by"},
 }

@@ -71,7 +71,7 @@ THINGS = re.compile(
     r"|departure_request"
     r"|session|signup|first_signup|statement|task|template|upload|wave|plan|about)_id"
     r"|(completion|earlier_offer|receipt|save)_id"
-    r"|id|corrects|topic_group"
+    r"|id|corrects|corrected_by|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""
 

@@ -69,6 +69,11 @@ PROBLEM = {
             "description": "With `person_registered`, the member who is the same person. "
             "Only a caller with the scope `membership:personal` gets it.",
         },
+        "corrected_by": {
+            "type": "string",
+            "format": "uuid",
+            "description": "The id of the conversation report that has replaced the one you named.",
+        },
         "parts": {
             "type": "object",
             "description": "For each refused text, why it was refused, and the part at fault. "

@@ -105,16 +105,14 @@ def correct_conversation(
         # and refuses it otherwise.
         return log_conversation(session, tree, report, corrects=conversation_id)
 
-    if mistake.voided_at is not None:
-        raise Conflict(
-            "conversation_voided", "The conversation was voided or corrected before. Log a new one."
-        )
+    mistake.check_not_voided()
     is_from_door_knocking = mistake.area_id is not None
     if is_from_door_knocking and report.topics:
         # The mistaken report's topics are only in the shared sums, so they cannot be replaced.
         message = "Topics in an area are tied to no report, so none can change. Leave them out."
         raise invalid("topics", message)
     _void_locked(session, [mistake], "mistake")
+    mistake.corrected_by = report.id
     canvass_started_at = (
         mistake.canvass_started_at if report.logged_by == mistake.logged_by else None
     )

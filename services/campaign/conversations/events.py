@@ -33,6 +33,8 @@ class ConversationEvent(CampaignEvent):
 class ConversationLogged(ConversationEvent, subject="conversation/{conversation_id}"):
     """A volunteer reported `count` conversations, held on one day in one unit."""
 
+    corrects: UUID | None = None
+
     def log_record(self) -> Record:
         return self._as_record("counted")
 

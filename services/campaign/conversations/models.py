@@ -4,6 +4,7 @@ from uuid import UUID
 from sqlalchemy import JSON, String
 from sqlalchemy.orm import Mapped, mapped_column
 
+from infra.core.error_codes import ConflictCode
 from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable, matches_request
@@ -19,7 +20,7 @@ class Conversation(Replayable):
 
     `logged_by` is a `PersonReference` to the volunteer. `logger_changed` is set if a member merge
     or erasure changed that reference. `corrects` is the id of the voided report that this one
-    replaces.
+    replaces, and that report has this one's id in `corrected_by`.
 
     For door-knocking, `door_report_id` is the door visit, or the day's totals for an area, that the
     report was created from. `area_id` and `round` are copied from there.
@@ -43,6 +44,7 @@ class Conversation(Replayable):
     voided_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     void_reason: Mapped[str | None] = mapped_column(String(20))
     corrects: Mapped[UUID | None]
+    corrected_by: Mapped[UUID | None]
     logger_changed: Mapped[bool | None]
     # The member who was named in the report, while they are merged into `logged_by`.
     recorded_for: Mapped[UUID | None]
@@ -73,11 +75,31 @@ class Conversation(Replayable):
             self.void_reason = reason
             return True
         if self.void_reason != reason:
-            raise Conflict(
+            raise self._replaced_error("already_recorded") or Conflict(
                 "already_recorded",
                 "The conversation was voided before, for another reason. The first reason stays.",
             )
         return False
+
+    def check_not_voided(self) -> None:
+        """Raise Conflict if the report no longer counts, and name its replacement if it has one."""
+        if self.voided_at is not None:
+            raise self._replaced_error("conversation_voided") or Conflict(
+                "conversation_voided",
+                "The report was voided, so it cannot be corrected. Somebody may have reported its "
+                "conversations again, so check the day's reports before you log them.",
+            )
+
+    def _replaced_error(self, code: ConflictCode) -> Conflict | None:
+        if self.corrected_by is None:
+            return None
+        conflict = Conflict(
+            code,
+            "The report has been replaced by the one in `corrected_by`. Read that report, and "
+            "correct or void it if it is wrong. A new report would count the conversations twice.",
+        )
+        conflict.more["corrected_by"] = self.corrected_by
+        return conflict
 
 
 class Participation(Base):

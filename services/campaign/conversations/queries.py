@@ -54,6 +54,8 @@ def _conditions(tree: Tree, query: ConversationsQuery) -> list[ColumnElement[boo
         *equality_filters(Conversation, query, "arena", "campaign_id", "workplace"),
         bool_filter(Conversation.voided_at.is_not(None), query.voided),
     ]
+    if query.sent_by_me:
+        conditions.append(Conversation.created_by_caller_condition())
     if query.logged_from:
         conditions.append(Conversation.logged_at >= clock.local_midnight(query.logged_from))
     if query.logged_to and query.logged_to < date.max:

@@ -72,6 +72,8 @@ class ConversationResponse(ConversationFields):
     """Whether the conversations took place online, which means that `arena` is `online`."""
     corrects: UUID | None
     """The id of the voided report that this one replaces."""
+    corrected_by: UUID | None
+    """The id of the report that replaces this one, which may itself have been corrected since."""
     logged_at: datetime
     """When the report arrived."""
     voided_at: datetime | None
@@ -157,6 +159,8 @@ class ExportQuery(ReportFilters):
 class ConversationsQuery(ReportFilters, Paging):
     voided: QueryBool | None = None
     """Only voided reports if true, and only those that count if false."""
+    sent_by_me: QueryBool = False
+    """If true, only the reports and corrections that your own connection has sent."""
 
 
 def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[str]:

@@ -144,7 +144,7 @@ class _VisitBatch:
         self._tree.check_active_on(assignment.unit, day, "area_id")
         # A round is closed once its visits have been deleted at the end of their retention period.
         if (area.id, assignment.round) in self._closed_rounds:
-            message = "The round ended long ago. Report a conversation without its area."
+            message = "The round ended long ago. Report a new conversation without its area."
             raise ReportRefused("area_changed", "visited_at", message)
         campaign = self._campaigns.get(assignment.campaign_id)
         check_campaign_day(self._tree, assignment, campaign, "visited_at", day)

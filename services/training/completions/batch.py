@@ -88,7 +88,11 @@ class CompletionBatch:
         if earlier is not None:
             return _retry_or_conflict(earlier, request)
         if request.id in self.used_ids:
-            raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
+            raise Conflict(
+                "id_in_use",
+                "The id is taken by another completion, or by this one, which has been voided. "
+                "Read it first, because somebody may have taken it back or recorded another day.",
+            )
 
         completion = self._new_completion(request, course_session, member_id)
         # The batch's later requests, and the recomputing of obligations, must see this completion.

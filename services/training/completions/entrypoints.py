@@ -16,7 +16,6 @@ from infra.service import Service, http, timer
 from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
-from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import EmptyRequest
 from services.training.completions import queries, schemas, session_reports, use_cases, voiding
 from services.training.completions.introduction import (
@@ -75,7 +74,7 @@ class CompletionEntrypoints(Service):
         in_stable_api=True,
     )
     def list_completions(
-        self, session: Session, tree: Tree, query: UnitPageQuery
+        self, session: Session, tree: Tree, query: schemas.CompletionsQuery
     ) -> Page[Completion]:
         """List the completions that count for a unit and its sub-units, and voided ones, by id."""
         return queries.list_completions(session, tree, query)

@@ -7,7 +7,7 @@ from infra.core.errors import Forbidden, NotFound, recheck_after_pending_events
 from infra.database.paging import Page, page
 from infra.database.queries import subtree_condition
 from infra.programme.tree import Tree
-from infra.validation.query_strings import UnitPageQuery
+from services.training.completions.schemas import CompletionsQuery
 from services.training.known_members import KnownMember, unit_of
 from services.training.obligations.queries import UnitAccessCheck
 from services.training.obligations.records import Completion
@@ -18,8 +18,10 @@ READABLE = select(Completion).where(
 """All completions except those of erased members, whose unit and courses they would reveal."""
 
 
-def list_completions(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Completion]:
+def list_completions(session: Session, tree: Tree, query: CompletionsQuery) -> Page[Completion]:
     statement = READABLE.where(subtree_condition(Completion.unit, tree, query.unit))
+    if query.sent_by_me:
+        statement = statement.where(Completion.created_by_caller_condition())
     return page(session, statement, (Completion.id,), query)
 
 

@@ -5,7 +5,8 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.validation.fields import UnitCode, check_distinct
+from infra.validation.fields import QueryBool, UnitCode, check_distinct
+from infra.validation.query_strings import UnitPageQuery
 from services.training.enrolments.schemas import MAX_MEMBERS
 
 
@@ -33,6 +34,12 @@ class CompletionResponse(CompletionRequest):
     unit: UnitCode
     """The code of the unit that the completion counts for."""
     voided_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionsQuery(UnitPageQuery):
+    sent_by_me: QueryBool = False
+    """If true, only the completions that your own connection has sent."""
 
 
 @dataclass(frozen=True, kw_only=True)

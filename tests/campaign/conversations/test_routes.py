@@ -169,12 +169,13 @@ def test_corrected_report_accepts_only_a_replay_of_its_correction(campaign: Clie
 
     replay_status, replayed = campaign.post(path, right)
     changed_status, _ = campaign.post(path, {**right, "count": 6})
-    second_correction_status, _ = campaign.post(path, body())
+    second_correction_status, refusal = campaign.post(path, body())
 
     assert replay_status == 200
     assert replayed == made
     assert changed_status == 409
     assert second_correction_status == 409
+    assert (refusal["type"], refusal["corrected_by"]) == ("conversation_voided", right["id"])
     rows = list_items(campaign, "from=2022-02-03&to=2022-02-03")
     assert {row["id"]: row["void_reason"] for row in rows} == {
         wrong["id"]: "mistake",

@@ -186,6 +186,9 @@ def test_original_report_is_replaced_by_its_correction(session: Session, tree: T
     assert corrected.value.corrects == wrong.id
     assert corrected.value.count == 3
     assert reload(session, wrong).void_reason == "mistake"
+    assert reload(session, wrong).corrected_by == right.id
+    corrects = [event.get("corrects") for _, event in published_events(session)]
+    assert corrects == [None, None, str(wrong.id)]
     events = [
         (name, event["unit"], event["held_on"], event["count"])
         for name, event in published_events(session)
@@ -240,10 +243,13 @@ def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
 
 def test_report_cannot_be_corrected_twice(session: Session, tree: Tree) -> None:
     wrong = make_conversation(session)
-    correct_conversation(session, tree, wrong.id, conversation_request())
+    right = correct_conversation(session, tree, wrong.id, conversation_request()).value
 
-    with pytest.raises(Conflict):
+    with pytest.raises(Conflict) as correction:
         correct_conversation(session, tree, wrong.id, conversation_request())
+    with pytest.raises(Conflict) as void:
+        void_conversation(session, wrong.id, "duplicate")
+    assert correction.value.more == void.value.more == {"corrected_by": right.id}
 
 
 def test_voided_report_cannot_be_corrected(session: Session, tree: Tree) -> None:

@@ -193,6 +193,17 @@ def test_dates_get_their_numbers_and_own_fields(
     assert found == list(enumerate(own_fields))
 
 
+def test_corrected_reports_get_their_replacements(open_format: Open) -> None:
+    campaign = open_format("campaign", create_format_2)
+    first = campaign.add("conversation", count=1)
+    second = campaign.add("conversation", count=2, corrects=first)
+    third = campaign.add("conversation", count=3, corrects=second)
+
+    campaign.upgrade()
+
+    assert campaign.read("conversation", "corrected_by", "count") == [second, third, None]
+
+
 def test_withdrawn_entry_keeps_its_calendar_sequence(open_format: Open) -> None:
     campaign = open_format("campaign")
     parents = {"plan_id": campaign.add("annual_plan"), "template_id": campaign.add("template")}

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from hashlib import sha256
 from uuid import UUID
 
 import pytest
@@ -14,7 +15,11 @@ from infra.domain.organisation.units import load_tree
 from infra.events import dead_letters, feed_table, outbox
 from infra.events.relay import BATCH_SIZE
 from infra.programme.tree import ROOT, Tree
+from infra.security import context
+from infra.security.scopes import STABLE_ONLY
 from services.access.webhooks.deliverer import PAGE_SIZE
+from services.campaign.conversations.queries import list_conversations
+from services.campaign.conversations.schemas import ConversationsQuery
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.priorities import BULK, CODE, OTHER_SECRET, TIMELY
@@ -25,6 +30,8 @@ from services.membership.importing.applying import next_rows
 from services.membership.importing.models import Import
 from services.membership.privacy.large_reads import check_readings
 from services.membership.register.lapses.ending_job import advance_endings
+from services.training.completions.queries import list_completions
+from services.training.completions.schemas import CompletionsQuery
 from tests.servers import PostgresServer
 from tests.support.databases import clone_database
 from tests.support.query_cost import rows_processed, rows_read
@@ -198,3 +205,34 @@ def test_ending_lapsed_memberships_reads_few_rows(filled: Filled) -> None:
         SELECT {NUMBERED_ID}, '{ID}', CASE WHEN n < {QUEUED // 2} THEN current_date END {SERIES}"""
     database = filled("membership", [], [ending, half_done])
     assert rows_read(database, lambda s: advance_endings(s, load_tree(s))) < MAX_ROWS_READ
+
+
+@pytest.mark.parametrize("service", ["campaign", "training"])
+def test_connection_lists_its_own_records_without_reading_the_others(
+    filled: Filled, service: str
+) -> None:
+    own = sha256(b"app@SE").hexdigest()[:16]
+    sender = f"decode(CASE WHEN n <= 3 THEN '{own}' ELSE 'ff' END, 'hex')"
+    series = f"FROM generate_series(1, {2 * MAX_ROWS_READ}) n"
+    rows = {
+        "campaign": f"""
+            INSERT INTO conversation (id, sender, unit, arena, held_on, count, topics, logged_at)
+            SELECT {NUMBERED_ID}, {sender}, '1280', 'door', now(), 1, '[]', now() {series}""",
+        "training": f"""
+            INSERT INTO completion
+                (id, sender, member_id, course_id, session_id, unit, completed_on)
+            SELECT {NUMBERED_ID}, {sender}, {NUMBERED_ID}, '{ID}', '{ID}', '1280', now()
+            {series}""",
+    }
+
+    def list_own(session: Session) -> None:
+        page = (
+            list_conversations(session, Tree([]), ConversationsQuery(unit=ROOT, sent_by_me=True))
+            if service == "campaign"
+            else list_completions(session, Tree([]), CompletionsQuery(unit=ROOT, sent_by_me=True))
+        )
+        assert [row.id.int for row in page.items] == [3, 2, 1]
+
+    database = filled(service, [rows[service]], [])
+    with context.use_context(context.current().of("app", ROOT, scopes=[STABLE_ONLY])):
+        assert rows_read(database, list_own) < 100

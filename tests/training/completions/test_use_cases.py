@@ -15,9 +15,8 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict, Invalid, NotFound
 from infra.database import Database
 from infra.programme.tree import Tree
-from infra.validation.query_strings import UnitPageQuery
 from services.training.completions.queries import get_completion, list_completions
-from services.training.completions.schemas import CompletionRequest
+from services.training.completions.schemas import CompletionRequest, CompletionsQuery
 from services.training.completions.use_cases import complete_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.session_schemas import SessionChange
@@ -262,7 +261,7 @@ def test_completion_of_erased_member_cannot_be_read(
     session: Session, tree: Tree, booked_session: CourseSession
 ) -> None:
     record_completion(session, booked_session, MEMBER, ENDS)
-    query = UnitPageQuery(unit=booked_session.unit)
+    query = CompletionsQuery(unit=booked_session.unit)
     (completion,) = list_completions(session, tree, query).items
 
     deliver(session, [erased()])

@@ -101,9 +101,7 @@ def test_examples_for_other_systems_print_documented_output(
     embedded: System, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     unit = unused_branch()
-    member = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", "name": "Eva Exempel"}
-    assert embedded.call("POST", "membership", "/members", member | {"member_number": "70412"}).ok
-    scopes = "membership:prospect membership:read membership:fees membership:join"
+    scopes = "membership:prospect membership:read membership:join campaign:write"
     add = ("connection", "add", "examples", "--scope", scopes, "--unit", unit)
     for line in operate(embedded.running["access"], *add).stdout.splitlines():
         monkeypatch.setenv(*line.split("=", 1))

@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated, Any, Literal, Protocol
-from uuid import UUID
+from uuid import NAMESPACE_OID, UUID, uuid5
 
 from sqlalchemy import String, or_, select, update
 from sqlalchemy.event import listens_for
@@ -176,6 +176,17 @@ def record(
         )
         for member_id in member_ids
     )
+
+
+def record_first_of_day(session: Session, kind: str, unit: str) -> bool:
+    """Add an entry that names nobody, and return True, unless the caller has added one today.
+
+    The entry's id is derived, so of two concurrent requests only one is the first.
+    """
+    current = context.current()
+    entry_id = uuid5(NAMESPACE_OID, f"{kind}/{clock.today()}/{current.sender}")
+    entry = {"id": entry_id, "at": clock.now(), "kind": kind, "unit": unit}
+    return bool(insert_ignore(session, AuditEntry, [entry | actor_columns(current.caller or "")]))
 
 
 def record_roles(

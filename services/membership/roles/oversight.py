@@ -10,10 +10,11 @@ from infra.domain.organisation.roles import LEADERS
 from infra.events import outbox
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT, Tree
+from infra.security import context
 from infra.security.caller import Caller
 from infra.validation.fields import HEX_ID
 from services.membership.events import MailRequested
-from services.membership.member_details.audit_log import record
+from services.membership.member_details.audit_log import record, record_first_of_day
 from services.membership.roles.holders import HELD_CONDITION
 from services.membership.roles.models import HeldRole
 
@@ -40,7 +41,15 @@ def nearest_chairs(session: Session, tree: Tree, unit: str) -> tuple[str, list[U
 
 
 def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> None:
-    record(session, "list_exported", unit, [None])
+    """Audit an export, and mail the chairs. A connection costs them only one mail a day."""
+    if not context.current().is_connection:
+        record(session, "list_exported", unit, [None])
+    elif record_first_of_day(session, "list_exported", unit):
+        # The mail also stands for the day's later exports, which may be of any of its units.
+        unit = caller.unit
+    else:
+        record(session, "list_exported", unit, [None])
+        return
     reader_id = caller.person.member_id if caller.person else None
     _, chair_ids = find_overseers(session, tree, reader_id, [caller.unit])
     outbox.append(session, MailRequested(kind="list_exported", to_ids=chair_ids, unit=unit))

@@ -33,12 +33,13 @@ class FeeSystemEntrypoints(EntrypointsBase):
         """List the new members and changes that the system that collects fees does not have yet.
 
         A new member is listed until they have a member number, and a change until it appears in a
-        file imported from that system. The request needs `membership:personal`, and is audited and
-        reported to a chair.
+        file imported from that system. The request needs `membership:personal`, and is audited. A
+        connection's first reading of the day is mailed to a chair. The list has no erasures, so
+        follow the event `member_changed` if you keep a copy.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.caller.require_recent_auth()
-        # Each page is reported, since a caller could invent a cursor to skip the first.
+        # Each page is audited, since a caller could invent a cursor to skip the first.
         return self._send_changes(tree, vault, query, headers.purpose, is_reported=True)
 
     @http("GET", "/fee-system/changes.xlsx", FEES_SCOPE)

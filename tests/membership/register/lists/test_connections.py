@@ -9,6 +9,7 @@ from infra.localisation import clock
 from infra.security.caller import Person
 from infra.security.scopes import STABLE_ONLY
 from tests.membership.client import Client
+from tests.support.process import eventually
 
 
 def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) -> None:
@@ -152,3 +153,22 @@ def test_connection_takes_back_a_departure_but_not_an_officers(
     assert (back["status"], back["revision"]) == ("member", membership.get(path)["revision"])
     assert refused["type"] == "member_holds_role"
     assert membership.get(officer_path)["status"] == "left"
+
+
+def test_connections_exports_are_all_audited_but_mailed_once_a_day(membership: Client) -> None:
+    for unit in ("2401", "2403"):
+        membership.post_member(unit=unit)
+    scopes = f"membership:export membership:personal {STABLE_ONLY}"
+    head = membership.feed_head()
+
+    for name, unit in (("dues", "2401"), ("dues", "2403"), ("dues", "2401"), ("bank", "2401")):
+        token = membership.token(scopes, subject=name)
+        assert membership.with_purpose(f"/fee-system/changes?unit={unit}", token=token).ok
+
+    audit = membership.get("/audit?limit=500")["items"]
+    exported = [entry["unit"] for entry in audit if entry["kind"] == "list_exported"]
+    assert exported[:4] == ["2401", "2401", "2403", "2401"]
+    eventually(lambda: not membership.get("/events?limit=1")["pending"], "the feed is complete")
+    mails = membership.get(f"/events?after={head}&names=mail_requested")["items"]
+    units = [mail["data"]["unit"] for mail in mails if mail["data"]["kind"] == "list_exported"]
+    assert units == ["SE", "SE"]

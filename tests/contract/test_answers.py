@@ -26,6 +26,8 @@ NOT_COMPARED = {
     "campaign POST /activities/{activity_id}/series/cancel": {"edit_id", "only_this"},
     # These are conditions for merging, and don't change what a merge does.
     "membership POST /members/{member_id}/merge": {"revision", "into_revision", "rejoins"},
+    # A repetition names the revision that its first attempt replaced.
+    "campaign POST /conversations/{conversation_id}/correct": {"revision"},
     # The place applies when the statement is added. Later statements may have moved it since.
     "campaign POST /consultations/{consultation_id}/statements": {"index"},
     # These are ignored, because the example lacks the scope `events:read`, and supplies the secret.

@@ -21,6 +21,7 @@ from sqlalchemy import BigInteger, String, Table, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import STARTED_AT, Base, upsert_all
+from infra.domain.revisions import Revisable
 from infra.events.event import Event
 from infra.programme.tree import Node, Tree
 from infra.validation.fields import Text, UnitCode, Version
@@ -59,7 +60,7 @@ class UnitMergeData:
     merged_on: date
 
 
-class Unit(Base):
+class Unit(Revisable):
     """The latest version of a unit, valid from the day `valid_from`."""
 
     __tablename__ = "unit"

@@ -181,7 +181,8 @@ class ActivityEntrypoints(Service):
         )
         if self.caller.can_access(tree, activity.unit):
             return response
-        return replace(response, link=None, leader_id=None, leader_answer=None)
+        # The revision would let the caller verify a guess at the hidden values.
+        return replace(response, link=None, leader_id=None, leader_answer=None, revision=None)
 
     @http("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
     def get_activity_summary(
@@ -209,7 +210,8 @@ class ActivityEntrypoints(Service):
         self, session: Session, tree: Tree, activity: OrganisedActivity, body: ActivityChange
     ) -> Activity:
         """Change a planned activity."""
-        use_cases.change_activity(session, tree, activity, body)
+        with activity.guard_revision(body.revision):
+            use_cases.change_activity(session, tree, activity, body)
         if body.entry_id is not UNSET:
             check_entry(session, tree, body.entry_id, activity.unit)
         return activity
@@ -227,7 +229,8 @@ class ActivityEntrypoints(Service):
         self, session: Session, activity: OrganisedActivity, body: ActivityCancelRequest
     ) -> Activity:
         """Cancel an activity."""
-        use_cases.cancel_activity(session, activity, body.reason)
+        with activity.guard_revision(body.revision):
+            use_cases.cancel_activity(session, activity, body.reason)
         return activity
 
     @http(
@@ -243,7 +246,8 @@ class ActivityEntrypoints(Service):
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityRestoreRequest
     ) -> Activity:
         """Undo the cancellation of an activity. Its sign-ups are kept."""
-        use_cases.restore_activity(session, activity, body.link)
+        with activity.guard_revision(body.revision):
+            use_cases.restore_activity(session, activity, body.link)
         return activity
 
     @http(

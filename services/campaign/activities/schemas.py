@@ -15,6 +15,7 @@ from infra.contracts.occasions import Mode
 from infra.core.ids import new_id
 from infra.database.changes import track_changes
 from infra.domain.pictures import PublicPicture
+from infra.domain.revisions import Revised, derive_revision
 from infra.events.changed_records import announce_changes
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
@@ -176,6 +177,11 @@ class ActivityResponse(ActivityRequest):
     improve: Annotated[str | None, Text(max_length=1000)]
     """What to do better, according to the organisers' evaluation of the activity."""
     version: Annotated[int, StrictInt(1)]
+    revision: str | None
+    """Send this with a change, to make it conditional. Null without access to the unit."""
+
+
+derive_revision(Activity, ActivityResponse)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -271,7 +277,7 @@ class ActivitiesQuery(ActivitiesExportQuery, Paging):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityChange:
+class ChangedDetails:
     title: Annotated[str, ImpersonalText()] = UNSET
     """The name that participants see."""
     description: Description | None = UNSET
@@ -309,9 +315,19 @@ class ActivityChange:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityCancelRequest:
+class ActivityChange(ChangedDetails, Revised):
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class Cancellation:
     reason: Annotated[str, ChoiceField(*CANCEL_REASONS)]
     """Why it is cancelled. With `mistake`, the activity is omitted from lists by `stage`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityCancelRequest(Cancellation, Revised):
+    pass
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -350,6 +366,6 @@ class ActivityEvaluationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityRestoreRequest:
+class ActivityRestoreRequest(Revised):
     link: Link | None = None
     """The URL of the online meeting. Required if a member hosted it, as cancelling deletes it."""

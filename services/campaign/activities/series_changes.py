@@ -20,7 +20,7 @@ from infra.programme.tree import Tree
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import lock_later_dates
-from services.campaign.activities.schemas import LAST_INSTANT, ActivityChange
+from services.campaign.activities.schemas import LAST_INSTANT, ChangedDetails
 from services.campaign.activities.series_dates import Hours, nth_day
 from services.campaign.activities.use_cases import apply_change
 
@@ -33,7 +33,7 @@ Every other field, such as `title`, is a group by itself.
 """
 
 
-def change_series(session: Session, tree: Tree, edited: Activity, request: ActivityChange) -> None:
+def change_series(session: Session, tree: Tree, edited: Activity, request: ChangedDetails) -> None:
     """Apply the request to `edited`, and copy what it changed to the later planned dates."""
     later_dates = lock_later_dates(session, edited)
     with grouped_announcements(session):  # Participants get one mail about all the dates.
@@ -43,8 +43,8 @@ def change_series(session: Session, tree: Tree, edited: Activity, request: Activ
 def spread_change(
     edited: Activity,
     later_dates: Iterable[Activity],
-    request: ActivityChange,
-    apply: Callable[[Activity, ActivityChange], list[str]],
+    request: ChangedDetails,
+    apply: Callable[[Activity, ChangedDetails], list[str]],
 ) -> None:
     """Give each date its share of the change. `apply` returns the fields that it has changed."""
     changed_fields = apply(edited, request)
@@ -73,7 +73,7 @@ def _group_of(name: str) -> FieldGroup:
     return (name,)
 
 
-def _copy_of(edited: Activity, groups: set[FieldGroup], day: date) -> ActivityChange:
+def _copy_of(edited: Activity, groups: set[FieldGroup], day: date) -> ChangedDetails:
     """Return the change that gives a later date on `day` the edited date's values in `groups`."""
     values: dict[str, Any] = {}
     for group in groups:
@@ -81,7 +81,7 @@ def _copy_of(edited: Activity, groups: set[FieldGroup], day: date) -> ActivityCh
             values |= _same_hours_on(edited, day)
         else:
             values |= {name: getattr(edited, name) for name in group}
-    return ActivityChange(**values)
+    return ChangedDetails(**values)
 
 
 def _same_hours_on(edited: Activity, day: date) -> dict[str, datetime]:

@@ -20,6 +20,7 @@ from infra.database import Created, Updated
 from infra.database.idempotent_create import ID_IN_USE
 from infra.database.queries import get_row
 from infra.domain.person_references import normalise_reference
+from infra.domain.revisions import stale_revision_error
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
@@ -33,11 +34,12 @@ from services.campaign.member_merges import lock_merges
 
 
 def void_conversation(
-    session: Session, conversation_id: UUID, reason: str | None
+    session: Session, conversation_id: UUID, reason: str | None, revision: str | None = None
 ) -> Updated[Conversation]:
     """Void a conversation report. `has_changed` is false if it was already voided."""
     conversation = _lock_area_and_report(session, conversation_id)
-    has_changed = _void_locked(session, [conversation], reason)
+    with conversation.guard_revision(revision):
+        has_changed = _void_locked(session, [conversation], reason)
     return Updated(conversation, has_changed=has_changed)
 
 
@@ -86,7 +88,11 @@ def _void_locked(
 
 
 def correct_conversation(
-    session: Session, tree: Tree, conversation_id: UUID, report: ConversationRequest
+    session: Session,
+    tree: Tree,
+    conversation_id: UUID,
+    report: ConversationRequest,
+    revision: str | None = None,
 ) -> Created[Conversation]:
     """Void a conversation report as a mistake, and store `report` as its replacement."""
     # Logging the replacement may need this lock, which must be taken before any row lock.
@@ -105,6 +111,8 @@ def correct_conversation(
         # and refuses it otherwise.
         return log_conversation(session, tree, report, corrects=conversation_id)
 
+    if revision not in (None, mistake.revision):
+        raise stale_revision_error()
     mistake.check_not_voided()
     is_from_door_knocking = mistake.area_id is not None
     if is_from_door_knocking and report.topics:

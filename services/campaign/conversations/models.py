@@ -8,6 +8,7 @@ from infra.core.error_codes import ConflictCode
 from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable, matches_request
+from infra.domain.revisions import Revisable
 from infra.localisation import clock
 
 VOID_REASONS = ("mistake", "duplicate", "withdrawn")
@@ -15,7 +16,7 @@ UNNAMED = ""
 """The value that stands in for the volunteer when a conversation report has no `logged_by`."""
 
 
-class Conversation(Replayable):
+class Conversation(Replayable, Revisable):
     """A report of one or more conversations with anonymous voters, in one unit on one day.
 
     `logged_by` is a `PersonReference` to the volunteer. `logger_changed` is set if a member merge

@@ -9,6 +9,7 @@ from marshmallow import ValidationError
 from infra.core.ids import new_id
 from infra.database.idempotent_create import CreateResult
 from infra.domain.person_references import PersonReference
+from infra.domain.revisions import Revised, derive_revision
 from infra.events.changed_records import announce_changes
 from infra.programme.vocabulary import ARENAS
 from infra.validation.batch_results import BatchResponse, Result
@@ -78,6 +79,11 @@ class ConversationResponse(ConversationFields):
     """When the report arrived."""
     voided_at: datetime | None
     void_reason: str | None
+    revision: str
+    """Send this with a change, to have it refused if the record has changed meanwhile."""
+
+
+derive_revision(Conversation, ConversationResponse)
 
 
 # Publish ConversationChanged when a stored report changes. `inserts=False` leaves out new reports,
@@ -114,13 +120,18 @@ class ConversationReportsResponse(BatchResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class VoidRequest:
+class VoidReason:
     reason: Annotated[str | None, ChoiceField(*VOID_REASONS)] = None
     """Why the report no longer counts."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class CorrectionRequest(ConversationRequest):
+class VoidRequest(VoidReason, Revised):
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class CorrectionRequest(ConversationRequest, Revised):
     """A complete conversation report that replaces a mistaken one. It needs a new id."""
 
     id: UUID

@@ -9,7 +9,7 @@ from infra.core.ids import new_id
 from infra.localisation import clock
 from infra.validation.fields import IsoDate, UnitCode
 from infra.validation.schema import UNSET
-from services.campaign.conversations.schemas import VoidRequest
+from services.campaign.conversations.schemas import VoidReason
 from services.campaign.fields import (
     FIRST_DAY,
     ImpersonalText,
@@ -56,7 +56,7 @@ class TallyRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class DeviceVoidRequest(VoidRequest):
+class DeviceVoidRequest(VoidReason):
     """A request to void (cancel) one row of `GET /door-results`, with that response's values.
 
     The row has what the phone `logged_by` has reported for the day `on`, in a unit and the units

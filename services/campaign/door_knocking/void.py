@@ -113,11 +113,11 @@ def void_doors_of_tally(session: Session, tally: Tally) -> None:
 
 
 def void_conversation_and_visit(
-    session: Session, conversation_id: UUID, reason: str | None
+    session: Session, conversation_id: UUID, reason: str | None, revision: str | None = None
 ) -> Conversation:
     """Void a conversation report and, if it came from a visit, the visit too."""
     # This locks the area before the report, in the same order as `lock_report`.
-    voided = void_conversation(session, conversation_id, reason)
+    voided = void_conversation(session, conversation_id, reason, revision)
     conversation = voided.value
     if voided.has_changed and conversation.door_report_id is not None:
         # There is no visit if the door report is a tally, which stays, or if the visit has been

@@ -13,6 +13,7 @@ from marshmallow import ValidationError
 from marshmallow.validate import Length
 
 from infra.contracts.languages import LANGUAGES
+from infra.domain.revisions import Revised
 from infra.events.changed_records import announce_changes
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
@@ -33,7 +34,7 @@ from services.membership.member_details.formats import (
 )
 from services.membership.member_details.member import SIDE_ORGANISATIONS, STATUSES, Member
 from services.membership.member_details.permissions import MEMBER_CARE_SCOPES
-from services.membership.member_details.revisions import Revised, revision_of
+from services.membership.member_details.revisions import revision_of
 
 Affiliations = Annotated[
     list[Annotated[str, ChoiceField(*SIDE_ORGANISATIONS)]], Length(max=100), check_distinct

@@ -21,6 +21,7 @@ from infra.database.queries import equality_filters
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.unit_history import Place
 from infra.domain.organisation.units import TreeVersion, Unit, bump_tree_version, load_tree
+from infra.domain.revisions import Revised, derive_revision
 from infra.events import outbox
 from infra.events.versions import next_version
 from infra.localisation import clock
@@ -77,7 +78,7 @@ class UnitRequest(UnitFields):
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitPatch:
+class UnitPatch(Revised):
     on: date
     """The day from which the change applies."""
     name: str | None = None
@@ -102,6 +103,11 @@ class UnitResponse(UnitFields):
     version: int
     valid_from: date
     """The day from which this version applies."""
+    revision: str
+    """Send this with a change, to have it refused if the record has changed meanwhile."""
+
+
+derive_revision(Unit, UnitResponse)
 
 
 @dataclass(frozen=True, kw_only=True)

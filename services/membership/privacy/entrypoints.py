@@ -45,7 +45,7 @@ from infra.programme.tree import Tree
 from infra.service import event_handler, http, timer
 from infra.service.base import LIST_CHANGES
 from infra.validation.partial_dates import first_day
-from infra.validation.schema import not_none
+from infra.validation.schema import EmptyRequest, not_none
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
@@ -78,6 +78,7 @@ from services.membership.member_details.permissions import (
     RequiredPurpose,
 )
 from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.revisions import check_revision
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.support import delete_expired_notes
@@ -231,7 +232,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         change_log_retention=None,
     )
     def erase_prospect(
-        self, session: Session, vault: Vault, prospect_id: UUID, body: EraseRequest
+        self, session: Session, vault: Vault, prospect_id: UUID, body: EmptyRequest
     ) -> ErasedProspectResponse:
         """Erase a prospect who has not joined, in all services. Statistics are not affected.
 
@@ -264,6 +265,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_recent_auth()
+        check_revision(member, body.revision)
         if member.merged_into and member.has_data_to_erase:
             # Erasing only the duplicate would prevent undoing the merge, delete the records of its
             # likely matches, and show its access log to the member who remains.

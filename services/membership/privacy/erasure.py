@@ -23,6 +23,7 @@ from infra.database.clock_leaps import trusted_now
 from infra.database.queries import get_row
 from infra.database.receipts import erase_receipts
 from infra.domain.organisation.units import load_tree
+from infra.domain.revisions import Revised
 from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.tree import Tree
@@ -118,8 +119,8 @@ ERASE_FUNCTIONS: tuple[EraseFunction, ...] = (
 
 
 @dataclass(frozen=True, kw_only=True)
-class EraseRequest:
-    """An empty object."""
+class EraseRequest(Revised):
+    """A request to erase a former member."""
 
 
 @dataclass(frozen=True, kw_only=True)

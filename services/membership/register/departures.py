@@ -21,6 +21,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Problem
 from infra.core.ids import new_id
 from infra.database import Updated
+from infra.domain.revisions import Revised
 from infra.events import outbox
 from infra.validation.fields import ChoiceField, NewId, check_distinct
 from services.membership.member_details.events import (
@@ -29,7 +30,6 @@ from services.membership.member_details.events import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import PastMembership
-from services.membership.member_details.revisions import Revised
 from services.membership.member_details.transfers import (
     transfers_after,
 )

@@ -16,6 +16,7 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
+from infra.domain.revisions import Revised
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
@@ -23,7 +24,7 @@ from infra.validation.schema import from_attributes
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_history import Transfer
-from services.membership.member_details.revisions import Revised, revision_of
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.transfers import (
     after_past_departure_condition,
     find_unit_on,

@@ -124,7 +124,7 @@ class CompletionEntrypoints(Service):
     ) -> Completion:
         """Void a mistaken course completion. The party may then have to offer the course again."""
         can_access = partial(self.caller.can_access, tree)
-        return voiding.void_completion(session, can_access, completion_id)
+        return voiding.void_completion(session, can_access, completion_id, body.revision)
 
     @http(
         "POST",

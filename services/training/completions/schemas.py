@@ -5,9 +5,11 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
+from infra.domain.revisions import Revised, derive_revision
 from infra.validation.fields import QueryBool, UnitCode, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from services.training.enrolments.schemas import MAX_MEMBERS
+from services.training.obligations.records import Completion
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,6 +36,11 @@ class CompletionResponse(CompletionRequest):
     unit: UnitCode
     """The code of the unit that the completion counts for."""
     voided_at: datetime | None
+    revision: str
+    """Send this with a change, to have it refused if the record has changed meanwhile."""
+
+
+derive_revision(Completion, CompletionResponse)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -43,7 +50,7 @@ class CompletionsQuery(UnitPageQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CompletionVoidRequest:
+class CompletionVoidRequest(Revised):
     pass
 
 

@@ -43,13 +43,13 @@ COMPLETIONS_PER_CHUNK = 50
 
 
 def void_completion(
-    session: Session, can_access: UnitAccessCheck, completion_id: UUID
+    session: Session, can_access: UnitAccessCheck, completion_id: UUID, revision: str | None = None
 ) -> Completion:
     """Void a mistaken course completion. The member may then need an offer or a seat again.
 
     The call is idempotent.
     """
-    [completion], voided = _lock_and_void(session, can_access, [completion_id])
+    [completion], voided = _lock_and_void(session, can_access, [completion_id], revision)
     if voided:
         # Course sessions are locked before obligations, which `recompute_members` locks.
         booked = lock_sessions_of(session, [completion.member_id])
@@ -105,7 +105,10 @@ def restore_completion(
 
 
 def _lock_and_void(
-    session: Session, can_access: UnitAccessCheck, completion_ids: Sequence[UUID]
+    session: Session,
+    can_access: UnitAccessCheck,
+    completion_ids: Sequence[UUID],
+    revision: str | None = None,
 ) -> tuple[list[Completion], list[Completion]]:
     """Return the completions, and those of them that counted until now."""
     completions = [get_row(session, Completion, completion_id) for completion_id in completion_ids]
@@ -115,8 +118,10 @@ def _lock_and_void(
         for completion in chunk:
             # Another request may have changed the completion while this one waited for the lock.
             session.refresh(completion)
-            if _void_one(session, can_access, completion):
-                voided.append(completion)
+            _check_access(session, can_access, completion)
+            with completion.guard_revision(revision):
+                if _void_one(session, completion):
+                    voided.append(completion)
     record_each_change(session, {completion.id: completion.unit for completion in voided})
     return completions, voided
 
@@ -134,9 +139,8 @@ def _check_access(session: Session, can_access: UnitAccessCheck, completion: Com
         raise no_access_to_session()
 
 
-def _void_one(session: Session, can_access: UnitAccessCheck, completion: Completion) -> bool:
+def _void_one(session: Session, completion: Completion) -> bool:
     """Void the completion of a locked member, and return whether it counted until now."""
-    _check_access(session, can_access, completion)
     # `is_duplicate` marks a completion that a merge voided, and that undoing the merge restores.
     # Clear it, because a completion that an officer has voided must stay void.
     completion.is_duplicate = False

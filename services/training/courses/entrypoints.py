@@ -146,7 +146,8 @@ class CourseEntrypoints(Service):
         body: session_schemas.SessionChange,
     ) -> session_schemas.SessionResponse:
         """Change a course session. Any added seats go to members on the waiting list."""
-        has_changed = sessions.change_session(session, tree, course_session, body)
+        with course_session.guard_revision(body.revision):
+            has_changed = sessions.change_session(session, tree, course_session, body)
         if has_changed:
             session_changes.update_participants(session, course_session)
         return _session_responses(session, [course_session])[0]
@@ -185,7 +186,8 @@ class CourseEntrypoints(Service):
         body: unreported.NobodyCompletedRequest,
     ) -> session_schemas.SessionResponse:
         """Report that a session has no more completions to record, or undo that."""
-        unreported.set_nobody_completed(course_session, body.nobody_completed)
+        with course_session.guard_revision(body.revision):
+            unreported.set_nobody_completed(course_session, body.nobody_completed)
         return _session_responses(session, [course_session])[0]
 
     @http("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
@@ -213,7 +215,8 @@ class CourseEntrypoints(Service):
         body: session_schemas.SessionCancelRequest,
     ) -> session_schemas.SessionResponse:
         """Cancel a course session, and withdraw its enrolments and the offers of it."""
-        session_changes.cancel_session(session, course_session, body.reason)
+        with course_session.guard_revision(body.revision):
+            session_changes.cancel_session(session, course_session, body.reason)
         return _session_responses(session, [course_session])[0]
 
 

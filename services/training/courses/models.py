@@ -13,6 +13,7 @@ from infra.contracts.occasions import Mode
 from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
 from infra.database.idempotent_create import Replayable
+from infra.domain.revisions import Revisable
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import TRAINING_OBLIGATIONS
@@ -73,7 +74,7 @@ CHANGEABLE_FIELDS = (*MOVING_FIELDS, "ends_on", "capacity", "open")
 BEFORE_ANY_TIME = datetime(1970, 1, 1, tzinfo=UTC)
 
 
-class CourseSession(Replayable):
+class CourseSession(Replayable, Revisable):
     """A scheduled session of a course, held by a unit.
 
     `place` is the municipality code, and `address` is the venue. If `open` is true, members of

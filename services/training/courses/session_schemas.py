@@ -9,11 +9,18 @@ from marshmallow import ValidationError, validate
 
 from infra.contracts.occasions import Mode
 from infra.core.ids import new_id
+from infra.domain.revisions import Revised, derive_revision
 from infra.localisation.clock import TIME_ZONE
 from infra.validation.fields import ChoiceField, Code, IsoDate, NewId, StrictInt, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.training.courses.models import CANCEL_REASONS, STATUSES, CourseKind, Link
+from services.training.courses.models import (
+    CANCEL_REASONS,
+    STATUSES,
+    CourseKind,
+    CourseSession,
+    Link,
+)
 
 FIRST_START = datetime(1900, 1, 2, tzinfo=TIME_ZONE)
 LAST_END = datetime(2100, 1, 1, tzinfo=UTC)
@@ -60,7 +67,7 @@ class SessionRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionChange:
+class SessionChange(Revised):
     """The fields to change. Omitted fields keep their values."""
 
     starts_on: date = UNSET
@@ -104,6 +111,11 @@ class SessionResponse(SessionRequest):
     cancel_reason: Annotated[str | None, ChoiceField(*CANCEL_REASONS)]
     """Why the session was cancelled."""
     version: Annotated[int, StrictInt(1)]
+    revision: str
+    """Send this with a change, to have it refused if the record has changed meanwhile."""
+
+
+derive_revision(CourseSession, SessionResponse)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -123,6 +135,6 @@ class SessionsQuery(UnitPageQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionCancelRequest:
+class SessionCancelRequest(Revised):
     reason: Annotated[str, ChoiceField(*CANCEL_REASONS)]
     """Why the session is cancelled."""

@@ -83,7 +83,8 @@ def change_session(
 
     The caller must hold the row lock on the course session.
     """
-    request = replace(from_attributes(SessionRequest, course_session), **provided_fields(change))
+    details = {name: value for name, value in provided_fields(change).items() if name != "revision"}
+    request = replace(from_attributes(SessionRequest, course_session), **details)
     if request.starts_at is not None and change.starts_on is UNSET:
         # Clear the date, so that it is derived from the start time.
         request = replace(request, starts_on=None)

@@ -122,7 +122,7 @@ class EnrolmentEntrypoints(Service):
         course_session = get_row(session, CourseSession, session_id, lock=True)
         self._check_enroller(tree, course_session)
         check_member_within(session, tree, member_id, self.caller.unit)
-        enrolment = use_cases.withdraw_enrolment(session, course_session, member_id)
+        enrolment = use_cases.withdraw_enrolment(session, course_session, member_id, body.revision)
         if enrolment.owner_id == member_id:
             make_release_final(session, enrolment)
         if body.mistake and enrolment.offer_id is not None:
@@ -161,7 +161,7 @@ class EnrolmentEntrypoints(Service):
         handler_authorises=("session_id",),
     )
     def withdraw_self(
-        self, session: Session, session_id: UUID, body: schemas.WithdrawEnrolmentRequest
+        self, session: Session, session_id: UUID, body: schemas.Withdrawal
     ) -> Enrolment:
         """Give up the signed-in member's seat, or leave the waiting list."""
         member_id = self.caller.require_person().member_id

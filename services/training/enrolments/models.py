@@ -4,12 +4,13 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Base, UtcDateTime
+from infra.database import UtcDateTime
+from infra.domain.revisions import Revisable
 
 STATES = ("enrolled", "waiting", "withdrawn")
 
 
-class Enrolment(Base):
+class Enrolment(Revisable):
     """A member's seat in a course session, or their entry on its waiting list.
 
     `number` is the position in enrolment order, starting at 1.

@@ -5,9 +5,10 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
+from infra.domain.revisions import Revised, derive_revision
 from infra.validation.fields import ChoiceField, StrictInt, check_distinct
 from infra.validation.query_strings import Paging
-from services.training.enrolments.models import STATES
+from services.training.enrolments.models import STATES, Enrolment
 
 MAX_MEMBERS = 1000
 
@@ -30,6 +31,11 @@ class EnrolmentResponse:
     """Whether the member has a seat, waits for one or has withdrawn."""
     enrolled_at: datetime
     """When the member was last enrolled."""
+    revision: str
+    """Send this with a change, to have it refused if the record has changed meanwhile."""
+
+
+derive_revision(Enrolment, EnrolmentResponse)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,8 +77,11 @@ class EnrolmentsQuery(Paging):
 
 
 @dataclass(frozen=True, kw_only=True)
-class WithdrawEnrolmentRequest:
-    """A request to withdraw an enrolment."""
-
+class Withdrawal:
     mistake: bool = False
     """Whether the enrolment was a mistake. If so, it no longer counts as an offer of training."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawEnrolmentRequest(Withdrawal, Revised):
+    """A request to withdraw an enrolment."""

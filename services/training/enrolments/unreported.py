@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.contracts.weeks import UnreportedSessions
 from infra.core.errors import Conflict
+from infra.domain.revisions import Revised
 from infra.localisation import clock
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.queries import count_participants
@@ -14,7 +15,7 @@ from services.training.obligations.records import Completion
 
 
 @dataclass(frozen=True, kw_only=True)
-class NobodyCompletedRequest:
+class NobodyCompletedRequest(Revised):
     nobody_completed: bool
     """True if nobody completed the course, except those already recorded. False undoes that."""
 

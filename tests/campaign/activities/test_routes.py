@@ -1,6 +1,7 @@
 """HTTP tests for the activity routes."""
 
 from datetime import timedelta
+from unittest.mock import ANY
 from uuid import uuid4
 
 import pytest
@@ -30,19 +31,19 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client
     assert activity["open"] is True
     assert activity["status"] == "planned"
     assert activity["version"] == 1
-    assert moved.json() == {**activity, **later, "version": 2}
-    held_fields = {"status": "held", "members": 2, "guests": 4, "version": 3}
+    assert moved.json() == {**activity, **later, "version": 2, "revision": ANY}
+    held_fields = {"status": "held", "members": 2, "guests": 4, "version": 3, "revision": ANY}
     assert held == {**moved.json(), **held_fields}
     status, first_evaluated = evaluated[0]
     assert status == 200
-    assert first_evaluated == {**held, **evaluation}
+    assert first_evaluated == {**held, **evaluation, "revision": ANY}
     assert evaluated[1] == evaluated[0]
     assert campaign.post(f"{path}/cancel", {"reason": "other"})[0] == 409
     assert campaign.get(path) == evaluated[0]
     assert campaign.post("/activities", payload) == evaluated[0]
     status, regraded = campaign.post(f"{path}/evaluation", {"grade": 1})
     assert status == 200
-    assert regraded == {**first_evaluated, "grade": 1}
+    assert regraded == {**first_evaluated, "grade": 1, "revision": ANY}
     status, ungraded = campaign.post(f"{path}/evaluation", {"grade": None, "worked": None})
     assert status == 200
     assert ungraded == held
@@ -235,6 +236,17 @@ def test_other_units_do_not_get_the_link_to_an_open_meeting(campaign: Client) ->
 
     assert for_organiser["link"] == link
     assert for_neighbour["link"] is None
+    assert for_neighbour["revision"] is None  # It would confirm a guess at the link.
+
+
+def test_signup_does_not_outdate_the_revision(campaign: Client) -> None:
+    _, activity = campaign.post("/activities", body())
+    path = f"/activities/{activity['id']}"
+    assert campaign.post(f"{path}/signups", {"member_id": str(ANNA)})[0] == 201
+
+    change = {"title": "Nytt namn", "revision": activity["revision"]}
+
+    assert campaign.send("PATCH", path, change).status_code == 200
 
 
 def test_adding_activity_kind_requires_party_wide_token(campaign: Client) -> None:

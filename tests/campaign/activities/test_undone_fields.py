@@ -11,7 +11,7 @@ from services.campaign.activities.edits.schemas import SeriesChange
 from services.campaign.activities.edits.undo import undo_edit
 from services.campaign.activities.edits.use_cases import make_edit
 from services.campaign.activities.models import Activity
-from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.schemas import ChangedDetails
 from services.campaign.activities.series import SeriesRequest, plan_series
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.annual_plan import make_annual_plan, make_entry
@@ -22,7 +22,7 @@ from tests.campaign.factories.organisation import ANNA, BO
 pytestmark = pytest.mark.frozen(now=NOW)
 
 # `earlier_partners` only says how to read `partners`.
-FIELDS = [field.name for field in fields(ActivityChange) if field.name != "earlier_partners"]
+FIELDS = [field.name for field in fields(ChangedDetails) if field.name != "earlier_partners"]
 GOES_WITH = {"mode": {"place": None}, "open": {"closed_reason": None}}
 """What must change along with a field, for the activity to stay valid."""
 

@@ -183,6 +183,15 @@ def test_corrected_report_accepts_only_a_replay_of_its_correction(campaign: Clie
     }
 
 
+def test_correction_can_be_repeated_with_the_revision_that_it_outdated(campaign: Client) -> None:
+    _, wrong = campaign.post("/conversations", body(held_on="2022-02-05", count=50))
+    right = body(held_on="2022-02-05", count=5, revision=wrong["revision"])
+    path = f"/conversations/{wrong['id']}/correct"
+
+    assert [campaign.post(path, right)[0] for _ in range(2)] == [201, 200]
+    assert campaign.post(path, right | {"id": str(uuid4())})[1]["type"] == "stale_revision"
+
+
 def test_correction_of_unknown_report_is_not_found(campaign: Client) -> None:
     status, _ = campaign.post(f"/conversations/{NOBODY}/correct", body())
 

@@ -8,6 +8,6 @@ export const limits = {
   PartRequest: {"unit": {"maxLength": 64}, "target": {"min": 0, "max": 9007199254740992}},
   PartsRequest: {"parts": {"maxItems": 500}},
   SelectionRequest: {"ids": {"maxItems": 1000}, "type": {"maxLength": 120}},
-  TargetRequest: {"target": {"min": 0, "max": 9007199254740992}},
+  TargetRequest: {"revision": {"maxLength": 16}, "target": {"min": 0, "max": 9007199254740992}},
   TargetsChange: {"goals": {"maxItems": 21}},
 };

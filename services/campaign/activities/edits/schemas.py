@@ -7,7 +7,7 @@ from uuid import UUID
 
 from infra.core.ids import new_id
 from infra.validation.fields import NewId
-from services.campaign.activities.schemas import ActivityCancelRequest, ActivityChange
+from services.campaign.activities.schemas import Cancellation, ChangedDetails
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -19,12 +19,12 @@ class Edit:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeriesChange(ActivityChange, Edit):
+class SeriesChange(ChangedDetails, Edit):
     pass
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeriesCancelRequest(ActivityCancelRequest, Edit):
+class SeriesCancelRequest(Cancellation, Edit):
     pass
 
 

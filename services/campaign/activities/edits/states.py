@@ -21,7 +21,7 @@ from sqlalchemy.orm import Session
 from services.campaign.activities.edits.models import ActivityEdit
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import later_planned_dates
-from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.schemas import ChangedDetails
 from services.campaign.activities.series_changes import GROUPS, FieldGroup, spread_change
 from services.campaign.activities.use_cases import set_values
 
@@ -109,7 +109,7 @@ def replay(dates: Sequence[Activity], states: States, edit: ActivityEdit) -> Sta
             if cancelled.status == "planned":
                 cancelled.cancel(reason)
     else:
-        change = ActivityChange(**from_json(edit.request["changes"]))
+        change = ChangedDetails(**from_json(edit.request["changes"]))
         if only_this:
             edited.add_own_fields(set_values(edited, change))
         else:

@@ -19,7 +19,7 @@ from services.campaign.activities.edits.states import States, as_json, differing
 from services.campaign.activities.mail_lookups.queries import participants_of
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import lock_series
-from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.schemas import ChangedDetails
 from services.campaign.activities.series import cancel_series
 from services.campaign.activities.series_changes import change_series
 from services.campaign.activities.use_cases import MOVING_FIELDS, cancel_activity, change_activity
@@ -74,7 +74,7 @@ def _as_stored(request: SeriesChange | SeriesCancelRequest) -> dict[str, Any]:
     if isinstance(request, SeriesCancelRequest):
         stored["reason"] = request.reason
     else:
-        stored["changes"] = provided_fields(from_attributes(ActivityChange, request))
+        stored["changes"] = provided_fields(from_attributes(ChangedDetails, request))
     return as_json(stored | {"sent": stored})
 
 
@@ -86,7 +86,7 @@ def _apply(
         cancel(session, activity, request.reason)
     else:
         change = change_activity if request.only_this else change_series
-        change(session, tree, activity, from_attributes(ActivityChange, request))
+        change(session, tree, activity, from_attributes(ChangedDetails, request))
 
 
 def _describe(

@@ -1,13 +1,12 @@
 """Lets an officer correct a prospect's details, such as a misspelt e-mail address."""
 
-from hashlib import sha256
 from typing import cast
 
-import orjson
 from sqlalchemy import update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
+from infra.domain.revisions import guard_revision_of, hash_revision
 from infra.events import outbox
 from services.membership.events import MailRequested
 from services.membership.joining.prospects.models import InterestSubmission, Prospect, ProspectData
@@ -18,7 +17,6 @@ from services.membership.joining.prospects.use_cases import (
     set_personal,
 )
 from services.membership.member_details.name_index import replace_prospect_name
-from services.membership.member_details.revisions import guard_revision_of
 from services.membership.member_details.schemas import changed_fields
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
@@ -26,7 +24,7 @@ from services.membership.member_details.vocabulary import check_words
 
 def prospect_revision(prospect: Prospect) -> str:
     """Return a hash of the prospect's editable fields, used to detect concurrent changes."""
-    return sha256((prospect.personal or b"") + orjson.dumps(prospect.interests)).hexdigest()[:16]
+    return hash_revision(prospect.interests, prospect.personal or b"")
 
 
 def change_prospect(

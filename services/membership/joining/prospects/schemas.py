@@ -5,6 +5,7 @@ from uuid import UUID
 
 from infra.core.ids import new_id
 from infra.domain.person_references import PersonReference
+from infra.domain.revisions import Revised
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import ChoiceField, NewId, StrictInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -13,7 +14,6 @@ from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISH
 from services.membership.member_details.contact_flags import WithMailOptOut
 from services.membership.member_details.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.member_details.queries import UnionQuery
-from services.membership.member_details.revisions import Revised
 from services.membership.member_details.schemas import UnionRequest, check_any_field
 from services.membership.member_details.views import ContactResponse
 from services.membership.member_details.vocabulary import InterestQuery

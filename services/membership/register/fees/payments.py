@@ -5,13 +5,14 @@ from dataclasses import dataclass
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
+from infra.domain.revisions import Revised
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
-from services.membership.member_details.revisions import Revised, guard_revision, revision_of
+from services.membership.member_details.revisions import guard_revision, revision_of
 from services.membership.member_details.schemas import RevisedMemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.departure_undo import void_departure

@@ -18,6 +18,7 @@ from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Updated
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
+from infra.domain.revisions import Revised
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.validation.fields import Text
@@ -33,7 +34,7 @@ from services.membership.member_details.member_fields import personal_values
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import RequireUnit
 from services.membership.member_details.queries import lock_members
-from services.membership.member_details.revisions import Revised, check_revision
+from services.membership.member_details.revisions import check_revision
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import check_and_record_merge

@@ -4,9 +4,11 @@ A unit's *assigned* target comes from the unit above it, and must fit within tha
 *local* target is one that the unit chooses for itself. `author` names the caller in the history.
 """
 
+from contextlib import AbstractContextManager
 from datetime import date
 
 from infra.core.errors import Conflict
+from infra.domain.revisions import guard_revision_of
 from infra.domain.stale_values import check_not_stale
 from infra.validation.schema import UNSET, provided_fields
 from services.metrics.goals.programme import GOALS, Goal
@@ -18,7 +20,7 @@ from services.metrics.goals.targets.models import Baseline
 
 def give_target(
     reader: GoalReader, goal: Goal, unit: str, request: schemas.TargetRequest, *, author: str
-) -> schemas.TargetResponse:
+) -> None:
     """Assign a target to a unit, or with `request.local`, store one that the unit set itself.
 
     Raises Conflict if the targets assigned to the unit and its siblings would exceed their parent's
@@ -33,7 +35,7 @@ def give_target(
     use_cases.lock_targets(reader.session)
     if goal.is_divisible and not local and not request.force:
         _check_fits_parent_target(reader, goal, unit, value)
-    return use_cases.set_target(reader.session, goal, year, unit, value, local=local, author=author)
+    use_cases.set_target(reader.session, goal, year, unit, value, local=local, author=author)
 
 
 def change_targets(
@@ -97,8 +99,31 @@ def withdraw_target(
     use_cases.set_targets(
         reader.session, goal, year, no_target, local=local, how="withdrawn", author=author
     )
-    target = None if local else reader.targets([unit], goal).target(goal, unit)
-    return schemas.TargetResponse(key=goal.key, year=year, unit=unit, target=target, local=local)
+    return describe_target(reader, goal, unit, local=local)
+
+
+def guard_revision(
+    reader: GoalReader, goal: Goal, unit: str, revision: str | None, *, local: bool
+) -> AbstractContextManager[None]:
+    """Lock the targets. Raise Conflict if the `with` block changes one from an old revision."""
+    use_cases.lock_targets(reader.session)
+    return guard_revision_of(
+        lambda: reader.targets([unit], goal).revision(goal, unit, local=local), revision
+    )
+
+
+def describe_target(
+    reader: GoalReader, goal: Goal, unit: str, *, local: bool
+) -> schemas.TargetResponse:
+    targets = reader.targets([unit], goal)
+    return schemas.TargetResponse(
+        key=goal.key,
+        year=reader.period.year,
+        unit=unit,
+        target=targets.local_target(goal, unit) if local else targets.target(goal, unit),
+        local=local,
+        revision=targets.revision(goal, unit, local=local),
+    )
 
 
 def _check_fits_parent_target(reader: GoalReader, goal: Goal, unit: str, value: float) -> None:

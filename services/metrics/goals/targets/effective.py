@@ -22,6 +22,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.domain.revisions import hash_revision
 from infra.programme.counters import SHARES, Kind
 from infra.programme.tree import ROOT, Tree
 from services.metrics.counting.panel_answers import first_answers, last_wave_day
@@ -99,6 +100,15 @@ class EffectiveTargets:
         """
         stored = self.stored_targets.get((goal.key, unit, LOCAL))
         return stored.value if stored else None
+
+    def revision(self, goal: Goal, unit: str, *, local: bool = False) -> str:
+        """Return the revision of the assigned or local target, or of its absence.
+
+        The hash includes the exact time of setting, so that a caller who may only set targets
+        cannot test guesses at the number.
+        """
+        key = (goal.key, unit, local)
+        return hash_revision([*key, self.year, *self.stored_targets.get(key, ())])
 
     def target(self, goal: Goal, unit: str) -> float | None:
         """Return the unit's assigned target, or the goal's default if none is assigned."""

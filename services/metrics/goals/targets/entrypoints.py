@@ -7,6 +7,8 @@ A caller with `metrics:read` may list the targets of any unit, which is why that
 the usual check of the unit with ANY_UNIT.
 """
 
+from dataclasses import replace
+
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Forbidden, invalid, recheck_after_pending_events
@@ -16,7 +18,7 @@ from infra.service import Service, http
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import UNSET
 from services.metrics.goals.departures import ANY_UNIT
-from services.metrics.goals.pace import Period, requested_period
+from services.metrics.goals.pace import Period, as_number, requested_period
 from services.metrics.goals.programme import get_goal
 from services.metrics.goals.schemas import (
     FIRST_YEAR,
@@ -106,7 +108,10 @@ class TargetEntrypoints(Service):
         reader = _year_reader(session, tree, year)
         if not body.local:
             self._check_access_to_parent(tree, unit)
-        return assigning.give_target(reader, goal, unit, body, author=self._author())
+        with assigning.guard_revision(reader, goal, unit, body.revision, local=body.local):
+            assigning.give_target(reader, goal, unit, body, author=self._author())
+        described = assigning.describe_target(reader, goal, unit, local=body.local)
+        return replace(described, target=as_number(body.target))
 
     @http("DELETE", TARGET_URL, "metrics:targets", in_stable_api=True, needs_recent_passkey=False)
     def withdraw_target(
@@ -122,7 +127,8 @@ class TargetEntrypoints(Service):
         reader = _year_reader(session, tree, year)
         if not local:
             self._check_access_to_parent(tree, unit)
-        return assigning.withdraw_target(reader, goal, unit, local=local, author=self._author())
+        with assigning.guard_revision(reader, goal, unit, query.revision, local=local):
+            return assigning.withdraw_target(reader, goal, unit, local=local, author=self._author())
 
     @http("GET", f"{TARGET_URL}/break-down", "metrics:read")
     def get_target_parts(

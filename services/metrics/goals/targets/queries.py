@@ -46,6 +46,8 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
             carried_from=targets.carried_from(goal, unit),
             local_target=targets.local_target(goal, unit),
             local_carried_from=targets.carried_from(goal, unit, local=True),
+            revision=targets.revision(goal, unit),
+            local_revision=targets.revision(goal, unit, local=True),
             baseline=targets.baseline(goal, unit),
             baseline_source=targets.baseline_source(goal, unit),
             divisible=goal.is_divisible,

@@ -9,6 +9,7 @@ from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.core.ids import new_id
+from infra.domain.revisions import Revised
 from infra.programme.counters import Kind
 from infra.validation.fields import ChoiceField, NewId, QueryBool, QueryInt, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -36,7 +37,7 @@ Amount = Annotated[float, fields.Raw(validate=_check_amount, metadata=AMOUNT_SHA
 
 
 @dataclass(frozen=True, kw_only=True)
-class TargetRequest:
+class TargetRequest(Revised):
     """A target to set."""
 
     target: Amount
@@ -48,7 +49,7 @@ class TargetRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class WithdrawalQuery:
+class WithdrawalQuery(Revised):
     local: QueryBool = False
     """Withdraw the target that the unit set for itself."""
 
@@ -169,6 +170,8 @@ class TargetResponse:
     """The target that applies now, if any."""
     local: bool
     """Whether the unit chose this target for itself, rather than being assigned it from above."""
+    revision: str
+    """Send this with a change, to have it refused if the target has changed meanwhile."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -234,10 +237,14 @@ class ListedTarget:
     """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
     carried_from: int | None
     """The earlier year for which `target` was set, if it has carried over."""
+    revision: str
+    """The assigned target's revision. There is one even if no target is assigned."""
     local_target: Number
     """The target that the unit has set for itself."""
     local_carried_from: int | None
     """The earlier year for which `local_target` was set, if it has carried over."""
+    local_revision: str
+    """The revision to send with a change that has `local`."""
     baseline: Number
     """The goal's value before the programme began."""
     baseline_source: str | None

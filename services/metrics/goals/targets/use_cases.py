@@ -13,11 +13,10 @@ from infra.programme.counters import SHARES
 from infra.programme.goal_checks import MAX_TARGET
 from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
 from services.metrics.counting.unit_merges import MergedUnit
-from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.carry_over import latest_targets
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
-from services.metrics.goals.targets.schemas import BaselineRequest, TargetResponse
+from services.metrics.goals.targets.schemas import BaselineRequest
 
 
 def lock_targets(session: Session) -> None:
@@ -26,10 +25,9 @@ def lock_targets(session: Session) -> None:
 
 def set_target(
     session: Session, goal: Goal, year: int, unit: str, value: float, *, local: bool, author: str
-) -> TargetResponse:
+) -> None:
     check_value(goal, value, "target")
     set_targets(session, goal, year, {unit: value}, local=local, how="set", author=author)
-    return TargetResponse(key=goal.key, year=year, unit=unit, target=as_number(value), local=local)
 
 
 def set_targets(

@@ -174,3 +174,23 @@ def test_value_that_somebody_else_has_changed_is_not_overwritten(client: Client,
         return client.request("PATCH", "/targets/2036/0763", {"goals": goals}).status_code
 
     assert [save(20), save(20), save(17)] == [200, 200, 409]
+
+
+def test_revision_covers_absent_and_carried_targets_but_not_the_local_one(client: Client) -> None:
+    def read(year: int) -> Any:
+        items = client.get(f"/targets?unit=1280&year={year}").json()["items"]
+        return next(item for item in items if item["key"] == "conversations")
+
+    def put(year: int, **body: Any) -> Any:
+        body |= {"target": 5, "force": True}
+        return client.request("PUT", f"/targets/conversations/{year}/1280", body).json()
+
+    absent, next_year = read(2047), read(2048)
+
+    local = put(2047, local=True, revision=absent["local_revision"])
+    assigned = put(2047, revision=absent["revision"])
+
+    assert read(2047)["local_revision"] == local["revision"]
+    assert read(2047)["revision"] == assigned["revision"]
+    assert put(2047, revision=absent["revision"])["type"] == "stale_revision"
+    assert put(2048, revision=next_year["revision"])["type"] == "stale_revision"

@@ -46,16 +46,15 @@ def check_may_create_link_token(session: Session, caller: Caller) -> None:
 
 
 def revoke_phone_tokens(
-    session: Session, subjects: Collection[str], *, are_voided: bool = False
+    session: Session, subjects: Collection[str], *, voided: Collection[str] = ()
 ) -> None:
     """Make `check_phone_token` refuse these phones' present tokens. Call it before other locks.
 
-    If the phones' reports `are_voided`, every route refuses the tokens.
+    Every route refuses the tokens of those among them whose reports are `voided`.
     """
     now = clock.now()
     keys = {_phone_key(subject) for subject in subjects}
-    if are_voided:
-        keys |= {_voided_phone_key(subject) for subject in subjects}
+    keys |= {_voided_phone_key(subject) for subject in voided}
     store_revocations(session, [(key, now) for key in keys])
     # Keep one record for each phone, so that repeating a request adds nothing.
     digests = [digest(key) for key in keys]
@@ -74,7 +73,7 @@ def check_phone_token(session: Session, caller: Caller) -> None:
 
 
 def check_phone_not_voided(session: Session, caller: Caller) -> None:
-    """Raise Unauthorized if the phone was withdrawn, and its reports voided, after its token."""
+    """Raise Unauthorized if the phone's token is older than the voiding of its reports."""
     if _is_revoked(session, _voided_phone_key(caller.subject), caller.issued):
         raise Unauthorized("The phone's reports were voided. Use a new token.")
 

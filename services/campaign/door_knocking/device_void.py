@@ -20,6 +20,7 @@ from services.campaign.areas.queries import active_assignment_condition
 from services.campaign.areas.summaries import area_summaries
 from services.campaign.conversations.corrections import void_conversations
 from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.permissions import lock_phone
 from services.campaign.door_knocking.day_reports import DayReports
 from services.campaign.door_knocking.schemas import DeviceVoidRequest, DeviceVoidResponse
 from services.campaign.door_knocking.tallies import Tally
@@ -55,6 +56,10 @@ def void_day(session: Session, tree: Tree, request: DeviceVoidRequest) -> Device
 
 def void_reports(session: Session, selections: Sequence[DayReports], reason: str | None) -> None:
     """Void the selected visits, tallies and conversation reports, and no others."""
+    phones = {phone for selection in selections for phone in selection.reporters or ()}
+    # Wait for the reports that are being stored, so that they are voided too.
+    for phone in sorted(phones):
+        lock_phone(session, phone)
     conversations_condition = _conversations_condition(selections)
 
     def find_doors(model: type[Visit | Tally]) -> Sequence[Any]:
@@ -81,7 +86,6 @@ def void_reports(session: Session, selections: Sequence[DayReports], reason: str
     void_doors_of_visits(session, areas, visits)
     for tally in tallies:
         void_doors_of_tally(session, tally)
-    phones = {phone for selection in selections for phone in selection.reporters or ()}
     _free_areas(session, {report.assignment_id for report in [*visits, *tallies]}, phones)
 
 
@@ -140,6 +144,11 @@ def list_voided_days(session: Session, phone: str) -> list[VoidedDay]:
     )
     rows = session.execute(query.group_by(Conversation.held_on).order_by(Conversation.held_on))
     return [VoidedDay(day=day, conversations=conversations) for day, conversations in rows]
+
+
+def find_voided(session: Session, phones: Collection[str]) -> list[str]:
+    """Return the phones of whose recent days an officer has voided something."""
+    return [phone for phone in phones if list_voided_days(session, phone)]
 
 
 def is_withdrawn(session: Session, report_id: UUID) -> bool:

@@ -176,7 +176,8 @@ class DoorKnockingEntrypoints(Service):
     ) -> schemas.DeviceVoidResponse:
         """Void the reports of withdrawn phones, free their areas, or both."""
         subjects = [phone.subject for phone in body.phones]
-        revoke_phone_tokens(session, subjects, are_voided=body.voids_reports)
+        voided = subjects if body.voids_reports else device_void.find_voided(session, subjects)
+        revoke_phone_tokens(session, subjects, voided=voided)
         return withdrawn_phones.clear_up(session, tree, body)
 
     @http(
@@ -216,7 +217,11 @@ class DoorKnockingEntrypoints(Service):
     def void_device_reports(
         self, session: Session, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:
-        """Void one phone's row in a day's results, and free the areas of its doors."""
+        """Void one phone's row in a day's results, and free the areas of its doors.
+
+        The phone must renew its token, so it adds nothing more if its access has been withdrawn.
+        """
+        revoke_phone_tokens(session, [body.logged_by], voided=[body.logged_by])
         return device_void.void_day(session, tree, body)
 
     @http("GET", "/door-results", "campaign:read")

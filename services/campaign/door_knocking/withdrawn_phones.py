@@ -15,7 +15,6 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import UnitCode
 from services.campaign.areas.models import AreaAssignment
-from services.campaign.conversations.permissions import lock_phone
 from services.campaign.door_knocking.day_reports import DayReports
 from services.campaign.door_knocking.device_void import count_valid, count_voided, void_reports
 from services.campaign.door_knocking.hand_outs import take_back_areas
@@ -59,9 +58,10 @@ class ClearUpRequest(WithdrawnPhones):
     """What to do about withdrawn phones, in a unit and the units below it.
 
     `voids_reports` voids each phone's rows in `GET /door-results` from the day of its `since` on,
-    which frees the areas of the voided doors, and refuses the phones' present tokens. `frees_areas`
-    releases all areas that the phones have. With both, every area that a phone has marked as done
-    since then is free again too.
+    which frees the areas of the voided doors. `frees_areas` releases all areas that the phones
+    have. With both, every area that a phone has marked as done since then is free again too.
+
+    A phone's present token is refused if its reports are voided now, or were in the last week.
     """
 
     voids_reports: bool
@@ -89,9 +89,6 @@ def clear_up(session: Session, tree: Tree, request: ClearUpRequest) -> DeviceVoi
     # Voiding comes first, because it locks areas, which are locked before their assignments.
     conversations = 0
     if request.voids_reports:
-        # Wait for the reports that are being stored, so that they are voided too.
-        for subject in sorted(phone.subject for phone in request.phones):
-            lock_phone(session, subject)
         reports = _reports_of(tree, request)
         void_reports(session, reports, "withdrawn")
         conversations = count_voided(session, reports, "withdrawn", request.as_of)

@@ -34,9 +34,15 @@ class Phone:
         self, opened_at: datetime, until: datetime, campaign_id: UUID | None = None
     ) -> None:
         self.until = until
-        session = LinkSession(uuid4(), opened_at, until, campaign_id)
+        self._session = LinkSession(uuid4(), opened_at, until, campaign_id)
+        self._sign_token()
+
+    def renew_token(self) -> None:
+        self._sign_token()
+
+    def _sign_token(self) -> None:
         self.token = self.system.token(
-            "campaign:report", self.unit, subject=self.subject, session=session
+            "campaign:report", self.unit, subject=self.subject, session=self._session
         )
 
     def post(self, path: str, body: object) -> requests.Response:

@@ -169,14 +169,21 @@ def test_phone_gets_no_area_after_it_is_withdrawn(phone: Canvasser) -> None:
     assert phone.hand_out().status_code == 401
 
 
-@pytest.mark.parametrize("voids_reports", [True, False])
+@pytest.mark.parametrize("voided", ["before", "at once", "afterwards", None])
 def test_withdrawn_phone_adds_nothing_if_its_reports_were_voided(
-    phone: Canvasser, voids_reports: bool
+    phone: Canvasser, voided: str | None
 ) -> None:
+    phone.join()
     phone.send(phone_report(phone.unit))
     phones = [{"subject": phone.subject, "since": (clock.now() - timedelta(hours=1)).isoformat()}]
-    choices = {"voids_reports": voids_reports, "frees_areas": True}
+    choices = {"voids_reports": voided == "at once", "frees_areas": False}
+    row = {"logged_by": phone.subject, "on": str(clock.today()), "reason": "withdrawn"}
+    if voided == "before":
+        phone.as_officer("/conversations/void", {"unit": phone.unit} | row)
+        phone.renew_token()
     phone.as_officer("/phones/clear-up", {"unit": phone.unit, "phones": phones} | choices)
+    if voided == "afterwards":
+        phone.as_officer("/conversations/void", {"unit": phone.unit} | row)
 
     responses = [
         phone.post("/phone-reports", {"items": [phone_report(phone.unit)]}),
@@ -184,8 +191,8 @@ def test_withdrawn_phone_adds_nothing_if_its_reports_were_voided(
         phone.post("/conversations/batch", {"items": [phone.report(1)]}),
     ]
 
-    assert [response.status_code == 401 for response in responses] == [voids_reports] * 3
-    assert phone.conversations() == (0 if voids_reports else 4)
+    assert [response.status_code == 401 for response in responses] == [bool(voided)] * 3
+    assert phone.conversations() == (0 if voided else 4)
 
 
 def test_area_that_is_taken_while_the_canvass_is_ended_becomes_free(system: System) -> None:

@@ -82,6 +82,7 @@ def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) 
     assert phone.post("/conversations", phone.report(300)).status_code == 201
     device = {"unit": phone.unit, "logged_by": phone.subject, "on": str(clock.today())}
     phone.as_officer("/conversations/void", {**device, "reason": "withdrawn"})
+    phone.renew_token()
     assert_refused(phone.post("/conversations", phone.report(1)), 422, "count")
     assert phone.conversations() == 0
 
@@ -96,6 +97,7 @@ def test_next_report_tells_the_phone_of_an_officers_void_but_not_of_its_own(phon
     assert send(phone_report(phone.unit, voids=undone["id"])) == []
     row = {"unit": phone.unit, "logged_by": phone.subject, "on": str(clock.today())}
     phone.as_officer("/conversations/void", {**row, "reason": "withdrawn"})
+    phone.renew_token()
 
     assert send(phone_report(phone.unit)) == [{"day": row["on"], "conversations": 5}]
     late_undo = {"items": [phone_report(phone.unit, voids=withdrawn["id"])]}
@@ -117,6 +119,7 @@ def test_voided_reports_still_count_towards_daily_report_limit(phone: Phone) -> 
         assert phone.post("/conversations/batch", {"items": reports}).json()["created"] == size
         day = {"unit": phone.unit, "logged_by": phone.subject, "on": str(clock.today())}
         phone.as_officer("/conversations/void", {**day, "reason": "mistake"})
+        phone.renew_token()
     assert phone.causes(phone.door(tallied, None, "declined")) == [None]
     queue = [phone.door(tallied, None, "declined"), {**repeat, "id": str(uuid4())}]
     assert phone.causes(*queue) == ["daily_limit"] * 2

@@ -105,8 +105,7 @@ async function withdraw(session, values, as_of) {
     // The server also revokes the sessions that the phone's other browsers have on this link.
     await post("/access/sessions/{session_id}/revoke", { path: { session_id: session.id }, body: {} });
   }
-  const hasMoreToDo = values.isChecked("reports") || values.isChecked("areas");
-  if (!hasMoreToDo) return { successMessage: t("phones.withdrawn") };
+  // This is needed even if nothing is ticked, to stop a phone whose reports were voided earlier.
   return secondStep(() => clearUp(session, values, as_of), {
     done: ({ conversations }) => {
       const sentences = [t("phones.withdrawn")];

@@ -178,7 +178,6 @@ class Officer:
         confirmed = self.call("POST", "campaign", "/phones/clear-up", phones | choices)
         self.causes.add("taken_back")
         if voids_reports:
-            self.voided_subjects.add(subject)
             first_day = clock.day_of(datetime.fromisoformat(session["opened_at"]))
             self._note_void(subject, first_day, self._day(), preview, confirmed)
 
@@ -204,6 +203,7 @@ class Officer:
 
     def _note_void(self, subject: str, first: date, last: date, asked: Any, confirmed: Any) -> None:
         """Her question and its confirmation must both give the conversations that go."""
+        self.voided_subjects.add(subject)
         expected = self._model.void_rows(subject, first, last, self._now())
         for name, figures in {"question": asked, "confirmation": confirmed}.items():
             shown = figures["conversations"]

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra.database.changes import UNWATCHED
 from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
+from infra.localisation import clock
 from infra.security import context
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
@@ -59,7 +60,9 @@ def update_identity_indexes(
         _check_not_taken(session, member, indexes, new_values, visible_unit, may_match_id)
         if visible_unit:  # The caller is a unit's officer, and not head office or a job.
             member.identified_by = visible_unit
-    change = update(Member).where(Member.id == member_id).values(**indexes)
+    change = (
+        update(Member).filter_by(id=member_id).values(**indexes, details_changed_at=clock.now())
+    )
     session.execute(change, execution_options=UNWATCHED)
 
 

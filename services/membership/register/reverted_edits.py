@@ -12,7 +12,7 @@ the member meanwhile. That caller could as well have refrained, so this gets rou
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date, datetime
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 import orjson
 from sqlalchemy.orm import Session
@@ -34,6 +34,7 @@ class Traces(TypedDict):
     fee_recorded_on: str | None
     fee_lowered_from: str | None
     renamed_on: str | None
+    details_changed_at: NotRequired[str | None]
     confirmed_at: str | None
     identified_by: str | None
     has_name_phone_index: bool
@@ -85,6 +86,7 @@ def _read_traces(member: Member) -> Traces:
         fee_recorded_on=_text(member.fee_recorded_on),
         fee_lowered_from=_text(member.fee_lowered_from),
         renamed_on=_text(member.renamed_on),
+        details_changed_at=_text(member.details_changed_at),
         confirmed_at=_text(member.confirmed_at),
         identified_by=member.identified_by,
         has_name_phone_index=member.name_phone_index is not None,
@@ -95,6 +97,8 @@ def _restore_traces(session: Session, vault: Vault, member: Member, traces: Trac
     member.fee_recorded_on = _day(traces["fee_recorded_on"])
     member.fee_lowered_from = _day(traces["fee_lowered_from"])
     member.renamed_on = _day(traces["renamed_on"])
+    changed_at = traces.get("details_changed_at")
+    member.details_changed_at = datetime.fromisoformat(changed_at) if changed_at else None
     member.identified_by = traces["identified_by"]
     indexes = identity_indexes_of(vault, vault.decrypt(member.personal))
     is_indexed = traces["has_name_phone_index"]

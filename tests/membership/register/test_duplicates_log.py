@@ -53,3 +53,25 @@ def test_preview_is_never_shown_to_an_unconfirmed_or_newer_record(
 
         entries = dict(session.execute(select(Access.member_id, Access.is_withheld)).all())
         assert entries == {unconfirmed: True, confirmed: not is_seen}
+
+
+@pytest.mark.parametrize("is_edited_afterwards", [True, False])
+def test_preview_is_shown_to_a_newer_member_if_the_older_record_was_made_to_match(
+    database: Database, vault: Vault, is_edited_afterwards: bool
+) -> None:
+    do = Changes(database, vault)
+    phone = "+46701740699"
+    older = do.join(unit="1281")
+    if not is_edited_afterwards:
+        do.edit(older, phone=phone)
+    newer = do.join(unit="1280", phone=phone)
+    if is_edited_afterwards:
+        do.edit(older, phone=phone)
+    pair = PairResponse(first=older, second=newer, reasons=["phone"])
+
+    with database.transaction() as session:
+        log_preview(session, who="a registrar", pair=pair, unit="skane", purpose="Duplicates")
+
+        shown = select(Access.member_id, Access.what).filter_by(is_withheld=False)
+        told = [older, newer] if is_edited_afterwards else [older]
+        assert dict(session.execute(shown).all()) == dict.fromkeys(told, "read")

@@ -1,7 +1,7 @@
 """Writes the access log entry for members who were listed as possible duplicates."""
 
 from collections.abc import Collection
-from datetime import date, datetime
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import select
@@ -54,13 +54,17 @@ def log_comparison(
 def log_preview(session: Session, *, who: str, pair: PairResponse, unit: str, purpose: str) -> None:
     """Record that an officer has seen all the details of a listed pair.
 
-    An officer could invent a member who resembles Vera, in order to read her details. So the older
-    record gets an ordinary reading, if it is confirmed. The newer record may be that of a stranger
-    who wants to find out whether Vera is a member, and gets the entry of `log_comparison`.
+    An officer could invent or edit a record so that it resembles Vera's, in order to read her
+    details. So a confirmed member gets an ordinary reading if the other record is newer, or has
+    been changed since. Any other record may be that of a stranger who wants to find out whether
+    Vera is a member, and gets the entry of `log_comparison`.
     """
-    members = [session.get_one(Member, member_id) for member_id in (pair.first, pair.second)]
-    older = min(members, key=_registration_order)
-    told = {older.id} if older.confirmed_at else set()
+    first, second = (session.get_one(Member, member_id) for member_id in (pair.first, pair.second))
+    told = {
+        member.id
+        for member, other in ((first, second), (second, first))
+        if member.confirmed_at and _has_details_since(other, member.confirmed_at)
+    }
     log_access(session, who=who, members=told, purpose=NEUTRAL_PURPOSE, what="read")
     others = {pair.first, pair.second} - told
     log_comparison(
@@ -68,8 +72,11 @@ def log_preview(session: Session, *, who: str, pair: PairResponse, unit: str, pu
     )
 
 
-def _registration_order(member: Member) -> tuple[date, datetime]:
+def _has_details_since(member: Member, since: datetime) -> bool:
+    """Return whether the member has been registered, or had their details changed, since then."""
+    if member.details_changed_at and member.details_changed_at >= since:
+        return True
     # An officer chooses the id and `joined_on` of a member whom they register, but not this time.
     if member.confirmed_at:
-        return clock.day_of(member.confirmed_at), member.confirmed_at
-    return member.joined_on, clock.now()
+        return member.confirmed_at >= since
+    return member.joined_on >= clock.day_of(since)

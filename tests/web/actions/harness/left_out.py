@@ -53,6 +53,7 @@ LOGS = {
     "*.change_entry": "The change log has both the action and the undo.",
     "membership.audit_entry": "As the change log.",
     "membership.sign_in_change": "It logs who has touched a member's details, to warn a chair.",
+    "membership.member.details_changed_at": "It says when the details were written last.",
     "membership.opt_out": "It logs a member's choices. `mail.choice` has the one that applies.",
     "*unit_version": "It logs the units' versions. A new name leaves each day's parent as it was.",
     "campaign.member_unit": "It logs the events about a membership. The latest revision applies.",

@@ -111,6 +111,7 @@ nav:
           - compose-demo.md
       - How-to guides:
           - calling.md
+          - testing-your-system.md
           - subscribing.md
           - keep-a-copy.md
           - warehouse.md

@@ -31,6 +31,7 @@ COMMANDS = {
     "goals": "Print the goals as a table.",
     "logs": "Find a request, a report or a unit in the logs.",
     "dead-letters": "List, retry or discard events that failed.",
+    "wait": "Wait until all events are handled, as a test must.",
     "verify": "Compare the counters with the records.",
     "rebuild": "Rebuild the counters from the event feeds.",
     "backup": "Save all data in one file, while the services run.",
@@ -79,6 +80,7 @@ MODULES = {
     "token": "integrations.token",
     "training": "party.open_obligations",
     "verify": "monitoring.verify",
+    "wait": "feeds.wait",
     "watch": "monitoring.watch",
     "webhook": "integrations.webhook",
 }

@@ -86,8 +86,10 @@ class Client:
             cursor.execute(TOTAL, (unit, kind.measures))
             return int(cursor.fetchone()[0])
 
-    def post(self, kind: Kind, item: Item) -> None:
-        response = self.system.services[kind.service].call("POST", kind.service, kind.path, item)
+    def post(self, kind: Kind, item: Item, *, has_key: bool = False) -> None:
+        headers = {"Idempotency-Key": str(uuid4())} if has_key else {}
+        service = self.system.services[kind.service]
+        response = service.call("POST", kind.service, kind.path, item, headers=headers)
         if response.status_code != 201:
             raise AssertionError(f"{kind.path}: {response.text[:500]}")
 

@@ -20,6 +20,7 @@ STATEMENTS_AND_COMMITS: dict[str, tuple[float, float]] = {
     "conversation, alone": (26.4, 6),
     "new member, alone": (174, 26.4),
     "completed course, alone": (72, 6),
+    "conversation, alone, with a key": (30, 6),
     "new member, in a batch, without e-mail": (1.98, 0.3),
     "new member, in a batch, with e-mail": (31, 5.8),
 }

@@ -13,6 +13,7 @@ from bench import (
     page,
     posting,
     public_pages,
+    receipts,
     write_costs,
 )
 from bench.results import Results, Row
@@ -34,6 +35,7 @@ PARTS = {
     "posting": posting,
     "events": core_events,
     "write-costs": write_costs,
+    "receipts": receipts,
     "import": importing,
     "overview": overview,
     "page": page,

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
-from bench.core_events import COMPLETION, JOIN, KINDS, Client, Item, Kind, connect
+from bench.core_events import COMPLETION, CONVERSATION, JOIN, KINDS, Client, Item, Kind, connect
 from bench.limits import STATEMENTS_AND_COMMITS
 from bench.results import Results, Row, size
 from bench.system import BRANCHES, start_system, wait_until
@@ -40,6 +40,7 @@ def measure(home: Path) -> Results:
         meter = Meter(stack.enter_context(connect(system)), mail_server, work_file)
         meter.warm_up()
         costs = {f"{name}, alone": meter.lone_cost(kind) for name, kind in KINDS.items()}
+        costs["conversation, alone, with a key"] = meter.lone_cost(CONVERSATION, has_key=True)
         members = meter.new_members(BATCH_WITHOUT_EMAIL)
         costs["new member, in a batch, without e-mail"] = meter.cost(JOIN, members)
         members = with_email(meter.new_members(BATCH_WITH_EMAIL))
@@ -66,23 +67,23 @@ class Meter:
             self.client.post_batch(kind, self.client.new_items(kind, len(UNITS)))
         self.settled_totals()
 
-    def lone_cost(self, kind: Kind) -> list[float]:
+    def lone_cost(self, kind: Kind, *, has_key: bool = False) -> list[float]:
         """Return the median statements and commits of writes that are sent one at a time."""
         items = self.client.new_items(kind, LONE_WRITES)
         if kind is JOIN:
             items = with_email(items)
         elif kind is COMPLETION:
             self.settled_totals()  # Its members have just joined.
-        costs = [self.cost(kind, [item]) for item in items]
+        costs = [self.cost(kind, [item], has_key=has_key) for item in items]
         return [median(counts) for counts in zip(*costs, strict=True)]
 
-    def cost(self, kind: Kind, items: list[Item]) -> list[float]:
+    def cost(self, kind: Kind, items: list[Item], *, has_key: bool = False) -> list[float]:
         """Return the statements and commits per item, including all that follows from it."""
         before = self.totals()
         counted = self.client.total(kind) + len(items)
         mailed = len(self.mail_server.received()) + sum("email" in item for item in items)
         if len(items) == 1:
-            self.client.post(kind, items[0])
+            self.client.post(kind, items[0], has_key=has_key)
         else:
             self.client.post_batch(kind, items)
         wait_until(lambda: self.client.total(kind) == counted)

@@ -128,10 +128,16 @@ class ServiceProcess:
         )
 
     def call(
-        self, method: str, service: str, path: str, body: Any = None, token: str | None = None
+        self,
+        method: str,
+        service: str,
+        path: str,
+        body: Any = None,
+        token: str | None = None,
+        headers: Mapping[str, str] | None = None,
     ) -> requests.Response:
         """Send a request. The default token has all scopes, for the whole party."""
-        headers = {"Authorization": f"Bearer {token or self.token()}"}
+        headers = {"Authorization": f"Bearer {token or self.token()}", **(headers or {})}
         return self.http.request(
             method, self.url(service) + path, json=body, headers=headers, timeout=TIMEOUT_SECONDS
         )

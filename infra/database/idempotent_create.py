@@ -7,7 +7,7 @@ one request, and `create_all` for a batch.
 Both ask an `is_replay` function whether the stored object came from an identical request:
 
 - If the request's values are stored as they are and stay so, compare them with `matches_request`.
-- If they can be edited later, store the request's `digest` in the row, and compare that.
+- If they can be edited later, store the request's `digest` in the row, as `Editable` does.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -49,6 +49,24 @@ class Replayable(Base):
     def created_by_caller_condition(cls) -> ColumnElement[bool]:
         """Build a filter for the rows that the current caller created."""
         return cls.sender == _digest_of_sender(context.current().sender)
+
+
+class Editable(Replayable):
+    """Base class for rows that recognise the request that created them, also after an edit.
+
+    `digest` is that request's hash. It is None in a row that is older than the column, or that no
+    request has created. Clear it if you remove the request's text for good.
+    """
+
+    __abstract__ = True
+
+    digest: Mapped[bytes | None]
+
+    def is_replay(self, request: object, *, if_sent: Sequence[str] = ()) -> bool:
+        """Compare the digests, or else the current values, as `matches_request` does."""
+        if self.digest is None:
+            return matches_request(self, request, if_sent=if_sent)
+        return self.digest == digest(request)
 
 
 @lru_cache

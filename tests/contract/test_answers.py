@@ -1,7 +1,9 @@
 """Responses match the OpenAPI documents, and repeated requests are idempotent."""
 
 import re
+from collections.abc import Iterator
 from typing import Any
+from uuid import uuid4
 
 import pytest
 from jsonschema import Draft202012Validator, FormatChecker
@@ -39,6 +41,18 @@ NOT_COMPARED = {
     "membership POST /vocabulary": {"kind"},
 }
 """The fields that may differ from the first request's without causing a refusal."""
+
+NOT_REPEATED_AFTER = {
+    # These remove the request's text for good, so nothing is left to compare it with.
+    "campaign POST /templates/{template_id}/take-down",
+    "membership POST /members/{member_id}/erase",
+    "membership POST /members/{member_id}/pseudonymise",
+    "membership POST /petitions/{petition_id}/take-down",
+    "membership POST /prospects/{prospect_id}/erase",
+    # The caller is told that the completion no longer counts.
+    "training POST /completions/{completion_id}/void",
+}
+"""The changes after which a repeated create is refused."""
 
 NOT_THERE = {
     *(f"{service} GET /dead-letters/{{dead_letter_id}}" for service in SERVICES),
@@ -233,6 +247,41 @@ def test_request_can_be_replayed_only_with_same_body(
         of_another_unit = api.send(op, path, body, token=api.system.token(unit="skane"))
         assert of_another_unit.status_code in (403, 409), of_another_unit.text
     assert without_progress(api.send(op, path, body)) == without_progress(first)
+
+
+def edits_of(
+    api: Api, create: Operation, path: dict[str, str], record_id: str
+) -> Iterator[tuple[Operation, dict[str, str]]]:
+    """Yield the routes that change a created record, with their path values. PATCH comes first."""
+    collection = create.path.rsplit("/", 1)[1]
+    for op in sorted(api.of(create.service), key=lambda op: op.method != "PATCH"):
+        variable = re.search(rf"/{collection}/\{{(\w+)\}}", op.path)
+        if variable and op.method not in ("GET", "DELETE") and str(op) not in NOT_REPEATED_AFTER:
+            values = path | {variable[1]: record_id}
+            if set(op.in_path) <= set(values):
+                yield op, values
+
+
+@pytest.mark.parametrize("service", ["campaign", "membership", "training"])
+def test_create_can_be_repeated_after_edits(seeded: SeededData, api: Api, service: str) -> None:
+    refused = []
+    edited_count = 0
+    for create in api.of(service):
+        # A unit's code or a connection's name is no request's own, so it can only be compared.
+        has_id = "id" in create.resolved(create.body or {}).get("properties", {})
+        if str(create) not in CONFLICTS or not has_id:
+            continue
+        path = seeded.path_values(create)
+        body = {"id": str(uuid4())} | seeded.body(create)
+        assert api.send(create, path, body).ok, str(create)
+        for edit, edit_path in edits_of(api, create, path, body["id"]):
+            # Some examples don't fit the record's present state, and are refused.
+            edited_count += api.send(edit, edit_path, edit.body and seeded.body(edit)).ok
+            if api.send(create, path, body).status_code != 200:
+                refused.append(f"{create} after {edit}")
+                break
+    assert refused == []
+    assert edited_count > 3
 
 
 @pytest.mark.parametrize("service", SERVICES)

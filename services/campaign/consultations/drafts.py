@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound, invalid
 from infra.core.ids import new_id
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import create_one, digest_of
 from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.consultations.schemas import MAX_STATEMENTS
 
@@ -48,13 +48,15 @@ def add_statement(
         origin=origin,
         origin_unit=origin_unit,
         origin_on=origin_on,
+        # A member's proposal comes without an id, and its wording must not outlast the proposal.
+        digest=digest_of(text) if statement_id else None,
     )
-    created = create_one(
-        session,
-        statement,
-        check=check,
-        is_replay=lambda stored: (stored.consultation_id, stored.text) == (consultation.id, text),
-    )
+
+    def is_replay(stored: Statement) -> bool:
+        is_same_text = stored.digest == statement.digest if stored.digest else stored.text == text
+        return is_same_text and stored.consultation_id == consultation.id
+
+    created = create_one(session, statement, check=check, is_replay=is_replay)
     if created.is_new and later and later[0].position == position:
         for following in later:
             following.position += 1

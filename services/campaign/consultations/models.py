@@ -46,7 +46,8 @@ the first number. Read it with `Consultation.ballot_count` and `Consultation.opt
 class Statement(Replayable):
     """A short statement in a consultation, with which members agree or disagree.
 
-    `origin` is `board`, `member`, `meeting` or `doors`. It never names a person.
+    `origin` is `board`, `member`, `meeting` or `doors`. It never names a person. `digest` is the
+    hash of the first wording, if an officer's request added the statement. It recognises a retry.
     """
 
     __tablename__ = "consultation_statement"
@@ -58,6 +59,7 @@ class Statement(Replayable):
     origin: Mapped[Origin] = mapped_column(String(20))
     origin_unit: Mapped[str | None] = mapped_column(String(64))
     origin_on: Mapped[date | None]
+    digest: Mapped[bytes | None]
 
 
 class Consultation(Replayable):

@@ -33,6 +33,7 @@ def take_down_statements(session: Session, unit: str, statements: Sequence[State
         sources = update(Proposal).where(same_text_condition | linked_condition)
         session.execute(sources.values(text=REMOVED))
         statement.text = REMOVED
+        statement.digest = None
 
 
 def release_proposals(session: Session, consultation: Consultation) -> None:

@@ -7,7 +7,6 @@ a job check the unit's commitments again, because some of those require that a r
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
@@ -16,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
 from infra.database import Created
-from infra.database.idempotent_create import create_one, matches_request
+from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.domain.date_checks import check_not_before
@@ -125,13 +124,16 @@ def start_role(
         is_start_known=is_start_known,
         is_expiry_published=False,
         voided=False,
+        digest=digest(request),
     )
+    # Without a title, a task's role gets the task's, which may have been renamed since.
+    filled_in = ["title"] if request.task_id else []
     try:
         created = create_one(
             session,
             requested,
             check=lambda: _check_and_fill_in(session, tree, request, requested),
-            is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
+            is_replay=lambda stored: stored.is_replay(request, if_sent=filled_in),
         )
     except Conflict as conflict:
         # Some roles can have only one holder, which a unique index on `single_role` enforces. If a
@@ -189,16 +191,6 @@ def _lock_same_office(session: Session, held_role: HeldRole) -> list[HeldRole]:
     open_roles = lock_open_roles(session, held_role.member_id)
     others = [other for other in open_roles if other.id != held_role.id]
     return [other for other in others if is_same_office(held_role, other)]
-
-
-def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:
-    """Fill in the request's default title, so that a replay can be recognised.
-
-    The default is the task's title, but the task may have been renamed since the first request. The
-    title is therefore copied from the stored role.
-    """
-    uses_title_of_task = request.task_id is not None and request.title is None
-    return replace(request, title=stored.title) if uses_title_of_task else request
 
 
 def _publish_start(session: Session, held_role: HeldRole, *, imported: bool) -> None:

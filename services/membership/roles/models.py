@@ -5,7 +5,7 @@ from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, or_, true
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.core.errors import Conflict
-from infra.database.idempotent_create import Replayable
+from infra.database.idempotent_create import Editable
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
@@ -48,7 +48,7 @@ class Period:
         return True
 
 
-class HeldRole(Period, Replayable):
+class HeldRole(Period, Editable):
     """A role, such as treasurer, or a volunteer task that a member holds in a unit.
 
     `single_role` is set for a position that only one member can hold at a time. `first` marks the

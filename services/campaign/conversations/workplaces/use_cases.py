@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.core.errors import Conflict
 from infra.database import Created
-from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.idempotent_create import Editable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import related_unit_condition, subtree_condition
 from infra.events.versions import next_version_in_sql
@@ -29,7 +29,7 @@ from services.campaign.conversations.workplaces.schemas import (
 )
 
 
-class Workplace(Replayable):
+class Workplace(Editable):
     """A workplace on the party's list. Names are unique, whatever their capitals and spaces."""
 
     __tablename__ = "workplace"
@@ -47,9 +47,9 @@ def add_workplace(session: Session, tree: Tree, request: WorkplaceRequest) -> Cr
 
     return create_one(
         session,
-        Workplace(**vars(request)),
+        Workplace(**vars(request), digest=digest(request)),
         check=check,
-        is_replay=lambda stored: matches_request(stored, request),
+        is_replay=lambda stored: stored.is_replay(request),
     )
 
 

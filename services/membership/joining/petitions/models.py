@@ -7,7 +7,7 @@ from sqlalchemy import JSON, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.core.errors import Conflict
-from infra.database.idempotent_create import Replayable
+from infra.database.idempotent_create import Editable
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.pictures import Owner
 from infra.localisation import clock
@@ -27,7 +27,7 @@ class StoredUpdate(TypedDict):
     text: str
 
 
-class Petition(Replayable):
+class Petition(Editable):
     """A public demand to a `recipient`, which people can sign. Rewording it increases `revision`.
 
     `online` and `paper` are the numbers of confirmed online signatures and of paper signatures. For

@@ -10,7 +10,7 @@ from infra.contracts.recipients import MAX_IDS
 from infra.core.chunks import in_chunks
 from infra.core.errors import Conflict, NotFound, invalid
 from infra.database import Created
-from infra.database.idempotent_create import create_one, matches_request
+from infra.database.idempotent_create import create_one, digest
 from infra.domain.pictures import delete_picture
 from infra.domain.takedowns import REMOVED, check_not_removed, check_not_reserved
 from infra.events import outbox
@@ -47,8 +47,9 @@ def create_petition(session: Session, tree: Tree, request: PetitionRequest) -> C
         **vars(request), revision=1, opened_on=today, is_closed_early=False, online=0, paper=0
     )
     petition.updates = []
+    petition.digest = digest(request)
     return create_one(
-        session, petition, check=check, is_replay=lambda stored: matches_request(stored, request)
+        session, petition, check=check, is_replay=lambda stored: stored.is_replay(request)
     )
 
 
@@ -104,6 +105,7 @@ def take_down_petition(session: Session, petition: Petition, part: str) -> None:
         petition.recipient = REMOVED
         petition.outcome = REMOVED
         petition.updates = []
+        petition.digest = None  # It would confirm a guess at the removed text.
         delete_picture(session, petition.picture_owner)
     elif part == "outcome" and petition.outcome:
         petition.outcome = REMOVED

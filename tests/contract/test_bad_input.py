@@ -43,7 +43,7 @@ CURSORS = (
     "[1e400]",
 )
 IN_QUERY = {"unit": "1280", "parent": "skane", "cursor": "x", "campaign_id": str(uuid4())}
-FREE_TEXTS = {"assignee", "creator", "search", "topic", "workplace"}
+FREE_TEXTS = {"assignee", "creator", "revision", "search", "topic", "workplace"}
 """Query parameters that accept invalid UTF-8, such as `%ff`.
 
 Werkzeug passes such input on as the literal text "%ff", which is a valid value for these

@@ -6,8 +6,14 @@ from infra.domain.revisions import guard_revision_of, hash_revision, stale_revis
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_fields import COLUMNS
 
-COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
-"""The unencrypted columns that `revision_of` hashes, together with `Member.personal`."""
+COMPARED_COLUMNS = tuple(
+    name for name, rule in COLUMNS.items() if rule.exported and name != "details_changed_at"
+)
+"""The unencrypted columns that `revision_of` hashes, together with `Member.personal`.
+
+A further column makes every revision that other systems have stored stale, so one that only changes
+together with `personal` is left out.
+"""
 
 
 def revision_of(member: Member) -> str:

@@ -223,7 +223,7 @@ def test_both_systems_and_samtal_agree_at_the_end_of_the_week(real, broker):
         leaving = {"left_on": TODAY, "reason": "own_request"}
         officer.call("POST", "membership", f"/members/{erased}/leave", leaving)
         assert real.call("POST", "membership", f"/members/{erased}/erase", {}).ok
-        real.settle()
+        operate(real.running["access"], "wait")
         fees.finish()
         app.finish()
         fees.follow_changes()

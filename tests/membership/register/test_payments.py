@@ -16,6 +16,7 @@ from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
+from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.register.fees import payments
 from services.membership.register.fees.payments import reinstate
@@ -169,6 +170,22 @@ def test_payment_reinstates_nobody_who_left_for_another_reason(do: Fees, reason:
 
     with pytest.raises(Conflict):
         do.reinstate(member)
+
+
+def test_fee_of_somebody_who_has_resigned_can_be_taken_back_but_not_raised(do: Fees) -> None:
+    member_id = do.join(paid_until=PAID)
+    leave(do.database, member_id, LEFT, "own_request")
+
+    def correct(day: date | None) -> None:
+        with do.database.transaction() as session:
+            member = locked(session, Member, member_id)
+            correction = payments.FeeRequest(paid_until=day, revision=revision_of(member))
+            payments.set_fee(session, do.vault, member, correction)
+
+    with pytest.raises(Conflict, match="Refund it"):
+        correct(NEXT)
+    correct(None)
+    assert do.read(member_id).paid_until is None
 
 
 def test_lists_and_calls_agree_on_who_owes(any_database: Database, vault: Vault) -> None:

@@ -10,7 +10,7 @@ from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import NOTHING_PAID, Member
 from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.revisions import guard_revision, revision_of
 from services.membership.member_details.schemas import RevisedMemberPatch
@@ -58,9 +58,11 @@ def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> 
     A merged duplicate's payment goes to the remaining record, which the result then describes.
     """
     payer = remaining_record(session, member, lock=True)
-    if not payer.may_pay:
+    if not payer.may_pay and not _takes_back_former_members_fee(member, fee):
         raise Conflict(
-            "not_current_member", "The membership has ended. The person must join again first."
+            "not_current_member",
+            "The membership has ended, so the payment was not stored. Refund it, or let the person "
+            "join again first.",
         )
     was_confirmed = payer.confirmed_at is not None
     if payer is member:
@@ -72,6 +74,12 @@ def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> 
     if is_confirmed_by_payment:
         record(session, "member_confirmed", payer.unit, [payer.id])
     return from_attributes(RecordedFee, payer, revision=revision_of(payer))
+
+
+def _takes_back_former_members_fee(member: Member, fee: FeeRequest) -> bool:
+    """Whether the request is a correction that does not raise the fee, such as after a refund."""
+    is_raised = (fee.paid_until or NOTHING_PAID) > (member.paid_until or NOTHING_PAID)
+    return member.status == "left" and bool(fee.revision) and not is_raised
 
 
 def _pay_through_duplicate(

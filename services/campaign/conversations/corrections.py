@@ -20,7 +20,6 @@ from infra.database import Created, Updated
 from infra.database.idempotent_create import ID_IN_USE
 from infra.database.queries import get_row
 from infra.domain.person_references import normalise_reference
-from infra.domain.revisions import stale_revision_error
 from infra.events import outbox
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, not_none
@@ -111,15 +110,14 @@ def correct_conversation(
         # and refuses it otherwise.
         return log_conversation(session, tree, report, corrects=conversation_id)
 
-    if revision not in (None, mistake.revision):
-        raise stale_revision_error()
-    mistake.check_not_voided()
-    is_from_door_knocking = mistake.area_id is not None
-    if is_from_door_knocking and report.topics:
-        # The mistaken report's topics are only in the shared sums, so they cannot be replaced.
-        message = "Topics in an area are tied to no report, so none can change. Leave them out."
-        raise invalid("topics", message)
-    _void_locked(session, [mistake], "mistake")
+    with mistake.guard_revision(revision):
+        mistake.check_not_voided()
+        is_from_door_knocking = mistake.area_id is not None
+        if is_from_door_knocking and report.topics:
+            # The mistaken report's topics are only in the shared sums, so they cannot be replaced.
+            message = "Topics in an area are tied to no report, so none can change. Leave them out."
+            raise invalid("topics", message)
+        _void_locked(session, [mistake], "mistake")
     mistake.corrected_by = report.id
     canvass_started_at = (
         mistake.canvass_started_at if report.logged_by == mistake.logged_by else None

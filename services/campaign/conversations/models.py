@@ -1,3 +1,4 @@
+from contextlib import AbstractContextManager
 from datetime import date, datetime
 from uuid import UUID
 
@@ -81,6 +82,13 @@ class Conversation(Replayable, Revisable):
                 "The conversation was voided before, for another reason. The first reason stays.",
             )
         return False
+
+    def guard_revision(self, revision: str | None) -> AbstractContextManager[None]:
+        """Like any record's guard, but the refusal of a corrected report names its replacement."""
+        is_stale = revision not in (None, self.revision)
+        if is_stale and (conflict := self._replaced_error("stale_revision")):
+            raise conflict
+        return super().guard_revision(revision)
 
     def check_not_voided(self) -> None:
         """Raise Conflict if the report no longer counts, and name its replacement if it has one."""

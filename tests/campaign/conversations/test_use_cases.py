@@ -241,14 +241,16 @@ def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
     assert total == 3  # 1 - 1 + 2 - 2 + 3, so only the third report counts.
 
 
-def test_report_cannot_be_corrected_twice(session: Session, tree: Tree) -> None:
+@pytest.mark.parametrize("is_conditional", [False, True])
+def test_report_cannot_be_corrected_twice(session: Session, tree: Tree, is_conditional) -> None:
     wrong = make_conversation(session)
+    revision = wrong.revision if is_conditional else None
     right = correct_conversation(session, tree, wrong.id, conversation_request()).value
 
     with pytest.raises(Conflict) as correction:
-        correct_conversation(session, tree, wrong.id, conversation_request())
+        correct_conversation(session, tree, wrong.id, conversation_request(), revision)
     with pytest.raises(Conflict) as void:
-        void_conversation(session, wrong.id, "duplicate")
+        void_conversation(session, wrong.id, "duplicate", revision)
     assert correction.value.more == void.value.more == {"corrected_by": right.id}
 
 

@@ -11,6 +11,7 @@ import pytest
 from authlib.integrations.requests_client import OAuth2Session
 
 SCOPES = "campaign:read campaign:write metrics:read"
+EVENTS = None  # With the scope events:read, name them, as in "membership.member_changed".
 SERVICES = ("access", "campaign", "mail", "membership", "metrics", "training")
 COMMAND = shutil.which("samtal", path=sysconfig.get_path("scripts")) or "samtal"
 
@@ -40,9 +41,10 @@ class Samtal:
         """Wait until everything that has been written so far is counted."""
         self.run("wait")
 
-    def connect(self, name, scopes):
+    def connect(self, name, scopes, events=None):
         """Make a connection, and return its TOKEN_URL, CLIENT_ID and CLIENT_SECRET."""
-        output = self.run("connection", "add", name, "--scope", scopes)
+        feed = ["--events", events] if events else []
+        output = self.run("connection", "add", name, "--scope", scopes, *feed)
         return dict(line.split("=", 1) for line in output.splitlines())
 
 
@@ -73,7 +75,7 @@ def samtal(tmp_path_factory):
 @pytest.fixture(scope="session")
 def connection(samtal):
     """The settings to give to your system."""
-    return samtal.connect("my_system", SCOPES) | {"GATEWAY_URL": samtal.url}
+    return samtal.connect("my_system", SCOPES, EVENTS) | {"GATEWAY_URL": samtal.url}
 
 
 @pytest.fixture

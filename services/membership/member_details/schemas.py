@@ -163,7 +163,7 @@ class MemberResponse:
     left_on: date | None
     """The day on which the member left."""
     reason: Annotated[str | None, ChoiceField(*DEPARTURE_REASONS)]
-    """Why the member left. Null without the scope `membership:contacts` or `membership:welcome`."""
+    """Why the member left. A connection needs `membership:personal` or `membership:write`."""
     previous_left_on: date | None
     """The day on which the previous membership ended, if the member has rejoined."""
     paid_until: date | None

@@ -75,6 +75,10 @@ def test_guide_shows_the_example() -> None:
 def test_example_passes_in_another_project_and_ignores_its_settings(tmp_path: Path) -> None:
     project = shutil.copytree(EXAMPLE, tmp_path / "project")
     real_home = tmp_path / "real"
+    (project / "test_feed.py").write_text(
+        "def test_feed(samtal):\n"
+        "    assert samtal.connect('fees', 'events:read', 'membership.member_changed')['CLIENT_ID']\n"
+    )
 
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "--basetemp", tmp_path / "temporary"],
@@ -85,5 +89,5 @@ def test_example_passes_in_another_project_and_ignores_its_settings(tmp_path: Pa
         check=False,
     )
 
-    assert "1 passed" in done.stdout, done.stdout + done.stderr
+    assert "2 passed" in done.stdout, done.stdout + done.stderr
     assert not real_home.exists()

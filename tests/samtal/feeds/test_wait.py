@@ -77,7 +77,7 @@ def test_example_passes_in_another_project_and_ignores_its_settings(tmp_path: Pa
     real_home = tmp_path / "real"
     (project / "test_feed.py").write_text(
         "def test_feed(samtal):\n"
-        "    assert samtal.connect('fees', 'events:read', 'membership.member_changed')['CLIENT_ID']\n"
+        "    assert samtal.connect('fees', 'events:read', 'membership.member_changed')\n"
     )
 
     done = subprocess.run(

@@ -29,6 +29,8 @@ PUBLIC_EVENTS = (
     "membership.unit_merged.v1",
     "campaign.conversation_changed.v1",
     "campaign.conversation_voided.v1",
+    "campaign.counter_report_logged.v1",
+    "campaign.counter_report_voided.v1",
     "campaign.activity_changed.v1",
     "campaign.activity_planned.v1",
     "campaign.activity_cancelled.v1",

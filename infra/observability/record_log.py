@@ -1,4 +1,4 @@
-"""Logs what became of the conversation reports, joins and completions that were sent.
+"""Logs what became of the reports, joins and completions that were sent.
 
 Each request logs at most one line: `record_processed` for one record, or `records_processed` with
 totals for several, as in a correction or a batch. A job logs one line for its whole run.
@@ -28,7 +28,7 @@ class Record:
     A record about a person, such as a join, must have only its `kind`, `outcome` and `unit`.
     """
 
-    kind: Literal["conversation", "void", "correction", "join", "completion"]
+    kind: Literal["conversation", "counter_report", "void", "correction", "join", "completion"]
     """Only a refusal is of a void or a correction. Otherwise their reports are the records."""
     outcome: Outcome
     unit: str | None = None
@@ -37,6 +37,8 @@ class Record:
     count: int | None = None
     code: str | None = None
     """The error code of a refusal."""
+    counter: str | None = None
+    """The key of a counter report's counter."""
 
     def ended_by(self, error: Exception) -> "Record":
         if not isinstance(error, Problem):
@@ -52,6 +54,7 @@ class Group(NamedTuple):
     """What the records that are added up in a summary have in common."""
 
     record: str
+    counter: str | None
     outcome: str
     code: str | None
     unit: str | None
@@ -122,7 +125,7 @@ def log_refusal(describe: DescribeSent, sent: Mapping[str, Any], error: Exceptio
 
 
 def _group_of(record: Record) -> Group:
-    return Group(record.kind, record.outcome, record.code, record.unit, record.day)
+    return Group(record.kind, record.counter, record.outcome, record.code, record.unit, record.day)
 
 
 def _write_one(record: Record) -> None:

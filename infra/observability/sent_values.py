@@ -33,6 +33,10 @@ def unit_code(sent: object) -> str | None:
     return None
 
 
+def counter_key(sent: object) -> str | None:
+    return sent if isinstance(sent, str) and sent in PROGRAMME.counters else None
+
+
 def record_id(sent: object) -> UUID | None:
     return sent if isinstance(sent, UUID) else _load(Id(), sent)
 

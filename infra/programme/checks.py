@@ -15,7 +15,7 @@ from phonenumbers import SUPPORTED_REGIONS
 
 from infra.programme.content_checks import find_content_faults
 from infra.programme.faults import UNITS_FILE, Fault
-from infra.programme.goal_checks import check_goals, check_main_goals
+from infra.programme.goal_checks import check_counters, check_goals, check_main_goals
 from infra.programme.model import Programme
 from infra.programme.vocabulary import (
     BUILT_IN_ROLES,
@@ -40,6 +40,7 @@ def find_faults(programme: Programme) -> list[Fault]:
         _check_leading_zeros,
         _check_roles,
         _check_obligations,
+        check_counters,
         check_goals,
         check_main_goals,
         find_content_faults,

@@ -5,7 +5,7 @@ The helpers of `check_goals` yield pairs of a goal's faulty field and the messag
 
 from collections.abc import Iterator
 
-from infra.programme.counters import COUNTERS, SHARES, available_counts
+from infra.programme.counters import COUNTERS, OWN, RESERVED_KEYS, SHARES, available_counts
 from infra.programme.faults import Fault, unknown
 from infra.programme.model import Goal, Programme
 from infra.programme.vocabulary import (
@@ -17,6 +17,13 @@ MAX_MAIN_GOALS = 4
 MAX_TARGET = 1_000_000_000
 
 
+def check_counters(programme: Programme) -> Iterator[Fault]:
+    for key in programme.counters:
+        if key in RESERVED_KEYS:
+            message = f'Samtal has a counter with this key. Use another, such as "our_{key}".'
+            yield Fault(f"counters.{key}", message)
+
+
 def check_goals(programme: Programme) -> Iterator[Fault]:
     counters = available_counts(programme)
     for key, goal in programme.goals.items():
@@ -26,7 +33,10 @@ def check_goals(programme: Programme) -> Iterator[Fault]:
             message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
             yield Fault(f"goals.{key}", message)
         if goal.counts not in counters:
-            yield Fault(f"goals.{key}.counts", unknown("counter", goal.counts, counters))
+            as_written = [name.removeprefix(f"{OWN}.") for name in counters]
+            message = unknown("counter", goal.counts, as_written)
+            remedy = "To count something of your own, declare it in a section [counters.KEY]."
+            yield Fault(f"goals.{key}.counts", f"{message} {remedy}")
             continue
         if goal.first_year and goal.last_year and goal.last_year < goal.first_year:
             yield Fault(f"goals.{key}.last_year", "Is before first_year. Use a later year.")

@@ -17,6 +17,7 @@ from marshmallow import ValidationError
 
 from infra.core.errors import ConfigError
 from infra.programme.checks import available_languages, find_faults, missing_catalogues
+from infra.programme.counters import with_own_counters
 from infra.programme.faults import (
     COURSES_FILE,
     DECISIONS_FILE,
@@ -75,6 +76,7 @@ def load_programme(folder: Path) -> Programme:
     programme = Programme(
         **fields, folder=folder, digest=_digest(folder), units=_read_units(folder)
     )
+    programme = with_own_counters(programme)
     if faults := find_faults(programme):
         raise ProgrammeError(folder, faults)
     return programme

@@ -185,6 +185,13 @@ class Retention:
 
 
 @dataclass(frozen=True, kw_only=True)
+class OwnCounter:
+    """Something that the party counts by reports of its own, such as leaflets."""
+
+    name: Translated
+
+
+@dataclass(frozen=True, kw_only=True)
 class Goal:
     name: Translated
     counts: str
@@ -277,6 +284,7 @@ class Decisions:
         field(default_factory=dict)
     )
     retention: Retention = field(default_factory=Retention)
+    counters: dict[Key, OwnCounter] = field(default_factory=dict)
     goals: dict[Annotated[str, GOAL_KEY], Goal]
     commitments: dict[Annotated[str, Text(1, 60)], Commitment] = field(default_factory=dict)
     activity_kinds: dict[Key, ActivityKind]

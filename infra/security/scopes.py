@@ -31,6 +31,7 @@ SCOPES = (
     "campaign:calendar",  # Read activities.
     "campaign:activities",  # Plan activities and record attendance.
     "campaign:report",  # Report conversations and doors.
+    "campaign:counters",  # Log, read and void reports for the party's own counters.
     "campaign:answer",  # Answer a consultation.
     "campaign:mail",
     "training:read",  # Read courses, sessions and obligations.
@@ -111,6 +112,7 @@ CONNECTION_SCOPES = {
     "membership:prospect": "register people who want to be contacted",
     "campaign:read": "read conversations, activities and attendance",
     "campaign:write": "report and correct conversations, activities and attendance",
+    "campaign:counters": "log, read and void reports for the party's own counters",
     "training:read": "read courses, sessions and who is owed education",
     "training:write": "plan sessions and record completions",
     "metrics:read": "read goals and targets",

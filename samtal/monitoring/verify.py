@@ -1,7 +1,8 @@
-"""`samtal verify`: compares the three core counters and the number of members with the records.
+"""`samtal verify`: compares the core counters, the party's own and the members with the records.
 
-The metrics service counts recruits, conversations and course completions from events. The other
-services have the records themselves. While people work, the counters are always a little behind.
+The metrics service counts recruits, conversations, course completions and counter reports from
+events. The other services have the records themselves. While people work, the counters are always
+a little behind.
 
 The command therefore reads a snapshot of each database, that of metrics first, and subtracts the
 events that metrics had not yet counted. For example, campaign has 103 conversations in Malmö, and
@@ -35,6 +36,7 @@ from samtal.monitoring.uncounted_events import (
     wait_for_snapshots,
 )
 from services.campaign.conversations.recount import select_conversations
+from services.campaign.counter_reports.queries import select_reported_sums
 from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.register.recount import select_members, select_recruits
 from services.metrics.counting import verification
@@ -47,12 +49,13 @@ from services.training.completions.recount import select_completions
 
 log = structlog.get_logger(__name__)
 
-RECORDS = {
-    "membership": ("recruited.", select_recruits),
-    "campaign": ("conversations.", select_conversations),
-    "training": ("courses.", select_completions),
-}
-"""For each service, the prefix of its counter's measures, and the query that counts its records."""
+RECORDS = (
+    ("membership", "recruited.", select_recruits),
+    ("campaign", "conversations.", select_conversations),
+    ("campaign", "own.", select_reported_sums),
+    ("training", "courses.", select_completions),
+)
+"""Each counter's service, the prefix of its measures, and the query that counts its records."""
 
 BY_DAY = attrgetter("day")
 WAIT_SECONDS = 120
@@ -68,7 +71,7 @@ RECHECK_AFTER = timedelta(hours=1)
     help="Seconds to wait for metrics to count the events that were sent before the command.",
 )
 def command(wait: int) -> None:
-    """Compare the counters of members, recruits, conversations and courses with the records.
+    """Compare members, recruits, conversations, courses and your own counters with the records.
 
     The services keep running. The exit status is 1 if a number differs or could not be compared.
     """
@@ -78,7 +81,8 @@ def command(wait: int) -> None:
         click.echo(f"{measure} in {unit}, {period}: counted {counted}, recorded {recorded}")
     if count:
         raise click.ClickException(f"Differences from the records: {count}. {REMEDY}")
-    click.echo("The counts of members, recruits, conversations and courses agree with the records.")
+    compared = "members, recruits, conversations, courses and your own counters"
+    click.echo(f"The counts of {compared} agree with the records.")
 
 
 def verify_if_due(settings: Config) -> None:
@@ -110,7 +114,7 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
         (increment for event in uncounted for increment in verification.increments_of(event)),
         key=BY_DAY,
     )
-    for service, (prefix, select_records) in RECORDS.items():
+    for service, prefix, select_records in RECORDS:
         rows = sessions[service].execute(select_records(), execution_options=STREAMED)
         recorded = (
             Increment(unit, Measure(prefix + suffix), day, amount)
@@ -147,7 +151,7 @@ def _load_unit_history(sessions: Mapping[str, Session], uncounted: list[Event[An
     counted = [row for row in versions if (row.unit, row.version) not in uncounted_versions]
     # A failover can make membership lose a unit in which other services have records. The records
     # still belong to the party's total, so pretend that the unit has always been below the root.
-    codes = {service: set(sessions[service].scalars(select(Unit.code))) for service in RECORDS}
+    codes = {service: set(sessions[service].scalars(select(Unit.code))) for service, *_ in RECORDS}
     lost_codes = (codes["campaign"] | codes["training"]) - codes["membership"]
     stand_ins = [(code, 1, ROOT, date.min) for code in lost_codes]
     return UnitHistory([*counted, *stand_ins])

@@ -23,6 +23,8 @@ CORRECTED_BY: dict[str, list[str]] = {
     "unit_merged": [],
     "conversation_changed": [],
     "conversation_voided": [],
+    "counter_report_logged": ["counter_report_voided"],
+    "counter_report_voided": [],
     "activity_changed": [],
     "activity_planned": ["activity_planned", "activity_cancelled"],
     "activity_cancelled": ["activity_planned"],

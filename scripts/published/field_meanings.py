@@ -64,6 +64,12 @@ MEANINGS = {
     "conversation.count": "The number of conversations in the report.",
     "corrects": "The voided report that this one replaces. Its own event has subtracted it.",
     "campaign_id": "The campaign that the conversations were part of.",
+    # Counter reports
+    "counter_report.report_id": "The counter report's id.",
+    "counter": "The key of a counter that the party has declared in its programme.",
+    "counter_report.unit": "The unit that the report counts for.",
+    "counter_report.day": "The day on which the work was done.",
+    "counter_report.count": "The number that the report adds to the counter.",
     # Activities
     "activity_id": "The activity's id.",
     "activity_ids": "All the activities of a series that were changed together.",

@@ -18,6 +18,7 @@ from services.campaign.campaigns.entrypoints import CampaignEntrypoints
 from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
 from services.campaign.conversations.workplaces.entrypoints import WorkplaceEntrypoints
+from services.campaign.counter_reports.entrypoints import CounterReportEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
 from services.campaign.hosting.entrypoints import HostingEntrypoints
 from services.campaign.hosting.led_activities.entrypoints import LeaderEntrypoints
@@ -33,6 +34,7 @@ class CampaignService(
     ConsultationEntrypoints,
     ConversationEntrypoints,
     WorkplaceEntrypoints,
+    CounterReportEntrypoints,
     DoorKnockingEntrypoints,
     ActivityEntrypoints,
     SignupEntrypoints,

@@ -59,6 +59,7 @@ WHO_HAS = {
     "campaign:activities": {SECRETARY, PROGRAMME, UNION, CHAIR},
     "campaign:read": {WELCOME, PROGRAMME, UNION, CHAIR},
     "campaign:write": {PROGRAMME, UNION, CHAIR},
+    "campaign:counters": {PROGRAMME, UNION, CHAIR},
     "campaign:report": {"phone", PROGRAMME, UNION, CHAIR},
     "training:read": {STUDIES, CHAIR},
     "training:write": {STUDIES, CHAIR},

@@ -85,6 +85,7 @@ def drive(seeded: SeededData) -> None:
             {"code": seeded.membership.new_branch(), "commitment": "organise.delegate_roles"},
         ),
         ("membership POST /members/{member_id}/opt-out", {"member_id": seeded.membership.member()}),
+        ("campaign POST /counter-reports/{report_id}/void", {}),
         ("campaign POST /topics", {}),
         ("campaign POST /conversations/{conversation_id}/void", {"conversation_id": report}),
         (

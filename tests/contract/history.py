@@ -162,6 +162,7 @@ def _work(history: History) -> None:
     add = history.add
     for done, undone in (
         ("campaign.conversation_logged", "campaign.conversation_voided"),
+        ("campaign.counter_report_logged", "campaign.counter_report_voided"),
         ("campaign.activity_attended", "campaign.attendance_voided"),
         ("training.course_completed", "training.course_completion_voided"),
         ("mail.course_offered", "mail.course_offer_bounced"),

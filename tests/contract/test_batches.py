@@ -23,6 +23,7 @@ LONG_AGO = TODAY - timedelta(days=40)
 OTHER: dict[str, dict[str, Any]] = {
     "membership /members": {"name": "Någon annan"},
     "campaign /conversations": {"count": 4},
+    "campaign /counter-reports": {"count": 4},
     "campaign /phone-reports": {"outcome": "declined"},
     "training /offers": {"via": "letter"},
 }

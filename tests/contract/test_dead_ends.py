@@ -25,7 +25,7 @@ OTHER_NAMES = {
     "activity_id": {"series_id"},
     "conversation_id": {"corrects", "corrected_by"},
     "course_id": {"required"},
-    "member_id": {"absent", "into_id", "leader_id", "merged_into", "recruited_by"},
+    "member_id": {"absent", "entered_by", "into_id", "leader_id", "merged_into", "recruited_by"},
 }
 NOT_FETCHED = {
     "It is the id of the object that contains it.": {"id", "obligation_id", "wave_id"},
@@ -98,6 +98,7 @@ def test_connection_pages_every_list_by_a_key_that_cannot_change(seeded: SeededD
     some_id = seeded.member_id
     keys = {
         "/conversations": [str(TOMORROW), some_id],
+        "/counter-reports": [str(TOMORROW), some_id],
         "/templates": [f"{TOMORROW}T00:00:00Z", some_id],
         "/vocabulary": ["interest", "vård"],
     }

@@ -25,10 +25,15 @@ from tests.support.workbooks import cells
 GUIDE = (PROJECT / "docs" / "exports.md").read_text("utf-8")
 NOUNS = {
     "conversations": "campaign",
+    "counter-reports": "campaign",
     "activities": "campaign",
     "obligations": "training",
 }
-TAKEN_BACK = {"conversations": "voided=true", "obligations": "status=cancelled"}
+TAKEN_BACK = {
+    "conversations": "voided=true",
+    "counter-reports": "voided=true",
+    "obligations": "status=cancelled",
+}
 """How to ask for the rows that an export leaves out."""
 
 

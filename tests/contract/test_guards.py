@@ -77,6 +77,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "set_nobody_completed skip_step submit_application "
         "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
         "upload_import_part void_attendance void_completion void_conversation void_dismissal "
+        "void_counter_report "
         "void_fulfilment void_member_call void_prospect_ask void_support_agreement "
         "withdraw_enrolment withdraw_member_offers withdraw_task "
     ),
@@ -89,6 +90,7 @@ EXCEPTIONS: dict[Guards, str] = {
         "create_upload read_uploaded_table upload_file_part "
         # New reports of conversations and doors, and the monitor's periodic report.
         "log_conversation log_conversations log_phone_reports report_status "
+        "log_counter_report log_counter_reports "
         # An entry would tie the officer or the member to union work, a nomination or a proposal.
         "add_workplace delete_workplace discard_nominee match_nominee rename_workplace "
         "set_union_contact set_willingness submit_meeting_proposal "

@@ -192,6 +192,7 @@ NOT_ERASED = {
 COLUMNS_BY_REASON_TO_STAY = {
     "it says who acted, or whom a log entry or a mail was about": (
         *(f"{service} change_entry.who" for service in SERVICES),
+        "campaign counter_report.entered_by",
         "mail delivery.addressee_id",
         "mail message.creator",
         "mail message.ordered_by",

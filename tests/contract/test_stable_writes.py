@@ -43,6 +43,7 @@ MEMBER = Record("/members/{id}")
 UNIT = Record("/units/{code}")
 ACTIVITY = Record("/activities/{id}")
 REPORT = Record("/conversations/{id}")
+COUNTER_REPORT = Record("/counter-reports/{id}")
 SESSION = Record("/sessions/{id}")
 COMPLETION = Record("/completions/{id}")
 ENROLMENT = Record("/sessions/{session_id}/enrolments?limit=500", pick_enrolment)
@@ -94,10 +95,12 @@ CASES = {
     "change_activity": RENAME_ACTIVITY,
     "correct_conversation": VOID_REPORT,
     "log_conversation": VOID_REPORT,
+    "log_counter_report": Case(COUNTER_REPORT, "POST …/void"),
     "plan_activity": RENAME_ACTIVITY,
     "record_attendance": Case(ACTIVITY, "POST …/attendance/void"),
     "restore_activity": Case(ACTIVITY, "POST …/cancel", {"reason": "weather"}),
     "void_conversation": Case(REPORT),
+    "void_counter_report": Case(COUNTER_REPORT),
     "cancel_session": Case(SESSION),
     "change_session": RESIZE_SESSION,
     "complete_course": Case(COMPLETION, "POST …/void"),

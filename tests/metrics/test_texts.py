@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from infra.programme.counters import COUNTERS
+from infra.programme.counters import COUNTERS, OWN
 from infra.programme.vocabulary import FIGURES
 from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.figures import SUMMED_MEASURES
@@ -37,7 +37,8 @@ def test_every_counter_has_a_button_on_its_goals_page() -> None:
     source = (PROJECT / "web/screens/goals/next_step.js").read_text(encoding="utf-8")
     table = source.partition("const STEPS = {")[2].partition("\n};")[0]
     counters = set(re.findall(r"^  (\w+):", table, re.MULTILINE))
-    assert counters == set(COUNTERS), "Give each counter an entry in STEPS."
+    # The party's own counters are reported on the goal's page itself.
+    assert counters == set(COUNTERS) - {OWN}, "Give each counter an entry in STEPS."
 
 
 def test_every_goals_button_needs_the_scope_of_its_screen() -> None:

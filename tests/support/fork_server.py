@@ -2,6 +2,8 @@
 
 Imports take most of the startup time. Each fork is a real process with its own environment, files
 and signals. `start` and `samtal` mirror the functions in `tests.support.process`.
+
+A fork has the Swedish programme, with the counter of `tests.support.own_counter`.
 """
 
 import atexit
@@ -193,6 +195,7 @@ def _whole(file: int) -> str:
 
 def _import_all(kind: str) -> None:
     main = import_module("samtal.main")
+    import_module("tests.support.own_counter").declare()
     run = import_module("samtal.installation.run")
     if kind == "green":
         import_module("samtal.installation.runner")

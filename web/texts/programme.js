@@ -34,6 +34,7 @@
  * @property {Translated[]} [built_in] Titles and other texts that the services store in the first language.
  * @property {{grace_days: number, lapse_months: number}} fees
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
+ * @property {Record<string, {name: Translated}>} counters The organisation's own counters.
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_grow: boolean, levels: string[], first_year: number | null, years_without_target: number[]}>} goals
  * @property {Record<string, ActivityKind>} activity_kinds
  * @property {Record<string, Translated>} course_kinds

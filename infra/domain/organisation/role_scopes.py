@@ -10,7 +10,7 @@ _EVERY_ROLE = "membership:read membership:names metrics:read history:read"
 # The menu shows only what a token's scopes name, so each responsibility also lists the scopes that
 # its broader scopes imply.
 _ACTIVITIES = "campaign:calendar campaign:activities"
-_DOORS = f"campaign:read campaign:write access:invite {_ACTIVITIES}"
+_DOORS = f"campaign:read campaign:write campaign:counters access:invite {_ACTIVITIES}"
 
 SCOPES_OF_RESPONSIBILITIES = {
     LEADERSHIP: "membership:appoint metrics:targets access:settings mail:templates",

@@ -18,6 +18,7 @@ DETAILS = (
     "elections",
     "fees",
     "obligations",
+    "counters",
     "goals",
     "activity_kinds",
     "course_kinds",

@@ -25,6 +25,7 @@ from services.campaign.annual_plans.calendars.tokens import revoke_and_replace_c
 from services.campaign.areas.assignments import erase_assignees
 from services.campaign.consultations.ballots import erase_respondents
 from services.campaign.conversations.volunteers import erase_volunteers
+from services.campaign.counter_reports.use_cases import erase_reporters
 from services.campaign.hosting.offers import HostOffer, cancel_hosted_by
 from services.campaign.known_members import (
     MemberDeparture,
@@ -120,11 +121,12 @@ def erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
     # A merge leaves consultations' respondents and board seats under the duplicate's id, and
-    # so do edits. These need the duplicates' ids as well.
+    # so do edits and counter reports. These need the duplicates' ids as well.
     ids_with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, ids_with_duplicates)
     erase_seats(session, ids_with_duplicates)
     erase_leaders_in_edits(session, ids_with_duplicates)
+    erase_reporters(session, ids_with_duplicates)
     delete_taken(session, ids_with_duplicates)
     erase_receipts(session, *ids_with_duplicates)
     cancel_hosted_by(session, member_ids)

@@ -22,6 +22,7 @@ from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent
 from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
+from services.campaign.counter_reports.models import CounterReport
 from services.campaign.hosting.offers import HostOffer
 from services.campaign.imposed_addresses import ImposedAddress
 from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
@@ -107,6 +108,12 @@ SECTIONS = {
             Conversation.voided_at,
         ),
         Conversation.logged_by,
+    ),
+    "counter_reports": Section(
+        select(CounterReport.day, CounterReport.unit, CounterReport.counter).add_columns(
+            CounterReport.count, CounterReport.voided_at
+        ),
+        CounterReport.entered_by,
     ),
     "campaigns": Section(
         select(Campaign.name, Participation.unit, Participation.conversations).join_from(

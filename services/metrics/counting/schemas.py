@@ -75,6 +75,13 @@ class ConversationData(UnitEventData):
 
 
 @dataclass(frozen=True, kw_only=True)
+class CounterReportData(UnitEventData):
+    counter: Annotated[str, Text(1, 40)]
+    day: date
+    count: Annotated[int, StrictInt(1)]
+
+
+@dataclass(frozen=True, kw_only=True)
 class TaskData(StartedData):
     # Whether this is the member's first voluntary task.
     first: bool = False

@@ -39,6 +39,8 @@ COMPARED_EVENTS: dict[str, type] = {
     "membership.membership_voided.v1": schemas.VoidedMembershipData,
     "campaign.conversation_logged.v1": schemas.ConversationData,
     "campaign.conversation_voided.v1": schemas.ConversationData,
+    "campaign.counter_report_logged.v1": schemas.CounterReportData,
+    "campaign.counter_report_voided.v1": schemas.CounterReportData,
     "training.course_completed.v1": schemas.CourseData,
     "training.course_completion_voided.v1": schemas.CourseData,
 }

@@ -43,6 +43,7 @@ class CampaignFactory(Factory):
         named = {**_workplace(self.seeded), "unit": "SE"}
         self.workplace = self.write("POST", "/workplaces", named)["name"]
         self.wait_for_home("POST /conversations")
+        self.counter_report()
         self.template_id = self.template()
         self.plan_id = self.annual_plan()
         self.entry_id = self.entry()
@@ -65,6 +66,9 @@ class CampaignFactory(Factory):
     def conversation(self) -> str:
         """Log a new conversation report."""
         return str(self.write("POST", "/conversations", _conversation(self.seeded))["id"])
+
+    def counter_report(self) -> str:
+        return str(self.write("POST", "/counter-reports", _counter_report(self.seeded))["id"])
 
     def visit(self) -> str:
         """Create a visit that ended in a conversation, and return its id."""
@@ -226,6 +230,11 @@ class CampaignFactory(Factory):
         """Create a campaign and return its id."""
         body = {**_campaign(self.seeded), **changes}
         return str(self.write("POST", "/campaigns", body)["id"])
+
+
+def _counter_report(seeded: SeededData) -> Body:
+    report = {"counter": "leaflets", "unit": seeded.home, "day": str(RECENT), "count": 400}
+    return {"id": str(uuid4()), **report}
 
 
 def _conversation(seeded: SeededData) -> Body:
@@ -497,6 +506,7 @@ IN_PATHS: PathValues = {
     "campaign_id": lambda seeded: seeded.campaign.campaign(),
     "consultation_id": lambda seeded: seeded.campaign.consultation(),
     "conversation_id": lambda seeded: seeded.campaign.conversation(),
+    "report_id": lambda seeded: seeded.campaign.counter_report(),
     "entry_id": lambda seeded: seeded.campaign.entry_id,
     "offer_id": lambda seeded: seeded.campaign.host_offer(),
     "proposal_id": lambda seeded: seeded.campaign.own_proposal(),
@@ -704,6 +714,11 @@ EXAMPLES = {
     "campaign POST /conversations/{conversation_id}/void": Example(
         lambda _: {"reason": "mistake"}, conflict={"reason": "duplicate"}
     ),
+    "campaign POST /counter-reports": Example(_counter_report, conflict={"count": 4}),
+    "campaign POST /counter-reports/batch": Example(
+        lambda seeded: {"items": [_counter_report(seeded)]}, replay="harmless"
+    ),
+    "campaign POST /counter-reports/{report_id}/void": Example(empty, replay="harmless"),
     "campaign PUT /election-districts": Example(_election_districts, replay="harmless"),
     "campaign PUT /election-results": Example(_election_results, replay="harmless"),
     "campaign POST /uploads": Example(

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from infra.core.errors import ConfigError
+from infra.programme.counters import COUNTERS
 from infra.programme.faults import ProgrammeError
 from infra.programme.loader import SHIPPED, find_folder, load_programme
 from tests.support.programmes import copy_programme, edit
@@ -19,6 +20,13 @@ def folder(tmp_path: Path) -> Path:
     return copy_programme("ireland", tmp_path)
 
 
+def test_goal_keeps_its_own_counter_when_samtal_gets_one_of_that_name(
+    folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(COUNTERS, "leaflets", COUNTERS["signatures"])
+    assert load_programme(folder).goals["leaflets_delivered"].counts == "own.leaflets"
+
+
 def refusal(folder: Path) -> str:
     with pytest.raises(ProgrammeError) as refused:
         load_programme(folder)
@@ -31,6 +39,8 @@ def refusal(folder: Path) -> str:
         (TOML, "time_zone", "timezone", "country.timezone", 'Did you mean "time_zone"?'),
         (TOML, "[roles.greeter]", "[role.greeter]", "role", 'Did you mean "roles"?'),
         (TOML, '"recruited"', '"recruits"', "goals.new_members.counts", 'mean "recruited"?'),
+        (TOML, '"leaflets"', '"leaflet"', "goals.leaflets_delivered.counts", 'mean "leaflets"?'),
+        (TOML, "counters.leaflets", "counters.signatures", "counters.signatures", "our_signatures"),
         (
             TOML,
             '["leadership"]',

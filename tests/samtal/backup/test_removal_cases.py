@@ -73,7 +73,7 @@ NOT_REPEATED = {
         complete_course complete_courses void_completion void_completions replace_introduction
         set_my_introduction change_course change_session set_nobody_completed cancel_session enrol
         withdraw_enrolment enrol_self withdraw_self record_offer record_offers withdraw_offers
-        withdraw_member_offers
+        withdraw_member_offers void_counter_report
         replace_mail_template reset_mail_template skip_step
         change_targets undo_target_change break_target_down set_target_parts set_target
         withdraw_target retry_dead_letters discard_dead_letters write_petition_update

@@ -80,7 +80,10 @@ def work(party: ServiceProcess, unit: str) -> None:
         report_id = post(
             party, "campaign", "/conversations", **REPORT | {"unit": unit, "held_on": day}
         )
+        leaflets = {"counter": "leaflets", "unit": unit, "day": day, "count": 400}
+        leaflets_id = post(party, "campaign", "/counter-reports", **leaflets)
     post(party, "campaign", f"/conversations/{report_id}/void", reason="mistake")
+    post(party, "campaign", f"/counter-reports/{leaflets_id}/void")
     course_id = post(party, "training", "/courses", kind="study_circle", title="Kurs", unit=unit)
     plan = {"course_id": course_id, "unit": unit, "starts_on": today, "mode": "physical"}
     path = f"/sessions/{post(party, 'training', '/sessions', **plan)}/completions"
@@ -130,6 +133,7 @@ def test_events_on_their_way_are_no_difference(party: ServiceProcess, settings: 
         ("day_counter", "own", "1282", "recruited.digital"),
         ("day_counter", "value", "SE", "courses.study_circle"),
         ("year_counter", "value", "skane", "conversations.door"),
+        ("year_counter", "value", "skane", "own.leaflets"),
         ("day_counter", "own", "1380", "members"),
         ("day_counter", "value", "halland", "members"),
         ("year_counter", "value", "SE", "members"),

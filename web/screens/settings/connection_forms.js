@@ -38,6 +38,7 @@ export const GRANTABLE_SCOPES = [
   "membership:prospect",
   "campaign:read",
   "campaign:write",
+  "campaign:counters",
   "training:read",
   "training:write",
   "metrics:read",

@@ -15,6 +15,7 @@ from infra.core.ids import new_id
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_all
 from infra.database.queries import rows_by_id
+from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField, NewId, UnitCode
 from infra.validation.schema import provided_fields
@@ -113,6 +114,8 @@ def import_areas(session: Session, tree: Tree, request: AreaImportRequest) -> Ar
     """Create the areas in the request's order, which is the order in which they are handed out."""
     areas = _build_areas(request)
     existing = request.existing
+    if existing:
+        tree.check_active_on(request.unit, clock.today())
     locked = _lock(session, request.unit, [], existing)
     # The existing area's own addresses are about to be replaced, so they are not known.
     filling = provided_fields(existing).get("entrances", []) if existing else []

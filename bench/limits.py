@@ -11,6 +11,8 @@ AT_LEAST: dict[str, float] = {
     "posting, 1": 0.68,
     "posting, 8": 0.77,
     "posting, 32": 0.87,
+    # Divided by the rate of conversations. This one is a requirement of the design.
+    "counter reports": 1,
 }
 
 # The most SQL statements and commits that one write may cause, in all services together. Each limit

@@ -7,6 +7,7 @@ from statistics import median
 
 from bench import (
     core_events,
+    counter_reports,
     counting,
     importing,
     overview,
@@ -34,6 +35,7 @@ PARTS = {
     "counting": counting,
     "posting": posting,
     "events": core_events,
+    "counter-reports": counter_reports,
     "write-costs": write_costs,
     "receipts": receipts,
     "import": importing,

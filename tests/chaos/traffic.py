@@ -16,12 +16,13 @@ ARENAS = ("door", "workplace", "neighbourhood", "online", "phone")
 SOURCES = ("digital", "recruiter", "conversation")
 REASONS = ("own_request", "unpaid")
 STEPS = {"one": 8, "batch": 5, "join": 4, "joins": 2, "leave": 2, "transfer": 2, "void": 3}
+STEPS |= {"leaflets": 3, "void_leaflets": 1}
 PAUSE_SECONDS = 0.25
 """Leaves a slow machine some time. At full load, a run measures the processor, not the recovery."""
 
 
 class Reporter(threading.Thread):
-    """A thread that keeps sending random conversation reports and membership changes."""
+    """A thread that keeps sending random reports and membership changes."""
 
     steps: tuple[tuple[str, int], ...] = tuple(STEPS.items())
 
@@ -33,6 +34,7 @@ class Reporter(threading.Thread):
         self._http = requests.Session()
         self._http.headers["Authorization"] = f"Bearer {token}"
         self._reports: list[dict[str, Any]] = []
+        self._counter_reports: list[dict[str, Any]] = []
         self._members: list[dict[str, Any]] = []
         self.pause = PAUSE_SECONDS
         self.turn = threading.Lock()
@@ -115,6 +117,21 @@ class Reporter(threading.Thread):
         self._ask("campaign", f"/conversations/{report['id']}/void", {"reason": "mistake"})
         self._truth.logged(report, -1)
 
+    def _leaflets(self) -> None:
+        reports = [self._counter_report() for _ in range(self._random.randint(2, self.most))]
+        self._ask("campaign", "/counter-reports", reports[0])
+        self._ask_batch("campaign", "/counter-reports/batch", reports[1:])
+        for report in reports:
+            self._truth.counted(report)
+        self._counter_reports = (self._counter_reports + reports)[-500:]
+
+    def _void_leaflets(self) -> None:
+        if not self._counter_reports:
+            return
+        report = self._take(self._counter_reports)
+        self._ask("campaign", f"/counter-reports/{report['id']}/void", {})
+        self._truth.counted(report, -1)
+
     def _logged(self, reports: list[dict[str, Any]]) -> None:
         for report in reports:
             self._truth.logged(report)
@@ -158,6 +175,11 @@ class Reporter(threading.Thread):
             "held_on": f"{self._random.choice((2025, 2026))}-0{self._random.randint(1, 9)}-10",
             "count": self._random.randint(1, 9),
         }
+
+    def _counter_report(self) -> dict[str, Any]:
+        report = self._report()
+        shared = {name: report[name] for name in ("id", "unit", "count")}
+        return shared | {"counter": "leaflets", "day": report["held_on"]}
 
     def _member(self) -> dict[str, Any]:
         return {

@@ -9,6 +9,7 @@ from typing import Any
 
 from infra.localisation import clock
 from infra.programme.current import PROGRAMME
+from tests.support import own_counter
 
 YEARS = range(2025, clock.today().year + 1)
 SPLIT = {
@@ -16,6 +17,7 @@ SPLIT = {
     "members_recruited": "recruited",
     "members_left": "left",
     "members_welcomed": "welcome_call",
+    own_counter.GOAL: "own",
 }
 DERIVED_PARTS = ("in_person", "waiting")
 COUNTED_AS_LEFT = ("own_request", "unpaid")
@@ -63,6 +65,11 @@ class Truth:
         """Add a conversation report to the expected counts. Pass `sign=-1` to subtract it."""
         measure = f"conversations.{report['arena']}"
         self._happened((report["unit"], measure, report["held_on"], sign * report["count"]))
+
+    def counted(self, report: dict[str, Any], sign: int = 1) -> None:
+        """Like `logged`, for a counter report."""
+        measure = f"own.{report['counter']}"
+        self._happened((report["unit"], measure, report["day"], sign * report["count"]))
 
     def joins(self, member: dict[str, Any]) -> None:
         """Record that a member joined."""

@@ -275,6 +275,7 @@ if __name__ == "__main__":
         if process.SHARED_VARIABLE in os.environ:
             import_module("tests.support.fork_economies").share_installation()
         if process.STORED_STATE_VARIABLE in os.environ:
+            import_module("tests.support.own_counter").add_goal()
             import_module("tests.web.actions.harness.stored_state").install()
             import_module("tests.web.actions.harness.economies").install()
         if process.CACHED_FILES_VARIABLE in os.environ:

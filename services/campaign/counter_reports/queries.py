@@ -7,23 +7,27 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import bool_filter, equality_filters, subtree_condition
 from infra.programme.tree import Tree
+from infra.security import context
 from services.campaign.counter_reports.models import CounterReport
 from services.campaign.counter_reports.schemas import CounterReportsQuery
 
 EXPORT_COLUMNS = ("id", "counter", "unit", "day", "count", "entered_by", "logged_at", "voided_at")
-NEWEST_FIRST = (CounterReport.day, CounterReport.id)
+NEWEST_FIRST = (CounterReport.day, CounterReport.logged_at, CounterReport.id)
+INDEX_ORDER = (CounterReport.day, CounterReport.id)
+"""The order for a program that copies all reports. No page needs a whole day to be sorted."""
 
 
 def list_reports(session: Session, tree: Tree, query: CounterReportsQuery) -> Page[CounterReport]:
     statement = select(CounterReport).where(*_conditions(tree, query))
-    return page(session, statement, NEWEST_FIRST, query, is_key_fixed=True)
+    key = INDEX_ORDER if context.current().needs_fixed_order else NEWEST_FIRST
+    return page(session, statement, key, query, is_key_fixed=True)
 
 
 def export_rows(session: Session, tree: Tree, query: CounterReportsQuery) -> Page[Row[Any]]:
     """Return the same reports as `list_reports`, as rows of `EXPORT_COLUMNS`."""
     columns = [getattr(CounterReport, name) for name in EXPORT_COLUMNS]
     statement = select(*columns).where(*_conditions(tree, query))
-    return page_of_rows(session, statement, NEWEST_FIRST, query)
+    return page_of_rows(session, statement, INDEX_ORDER, query)
 
 
 def _conditions(tree: Tree, query: CounterReportsQuery) -> list[ColumnElement[bool]]:

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from infra.core.ids import new_id
 from infra.domain.revisions import Revised, derive_revision
+from infra.programme.model import Key
 from infra.transport.http.batch import Batch, BatchItems
 from infra.validation.fields import IsoDate, NewId, QueryBool, UnitCode
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
@@ -57,7 +58,7 @@ class CounterReportVoidRequest(Revised):
 
 @dataclass(frozen=True, kw_only=True)
 class CounterReportFilters(DaysQuery, UnitQuery):
-    counter: CounterKey | None = None
+    counter: Key | None = None
     """Only the reports for the counter with this key, even if the programme no longer has it."""
 
 

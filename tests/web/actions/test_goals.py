@@ -1,11 +1,12 @@
-"""Targets, their breakdown and baselines, and the overview's checklists."""
+"""Targets, their breakdown and baselines, counter reports, and the overview's checklists."""
 
 import pytest
 
 from infra.localisation.clock import today
 from tests.access.client import ok, signed_in
+from tests.support.own_counter import GOAL
 from tests.web.conftest import sign_in
-from tests.web.controls import click
+from tests.web.controls import click, field, press_action
 
 SCREENS = "screens/goals/"
 YEAR = today().year
@@ -24,6 +25,31 @@ def test_targets(trial, page, embedded):
         target.fill("600")
 
     trial("/goals/targets", lambda: target.fill("500"), "Spara", edit, history=HISTORY)
+
+
+@pytest.mark.extended
+@pytest.mark.action(SCREENS + "counter_reports:openReportForm:save")
+def test_new_counter_report(trial, page, embedded):
+    sign_in(page, embedded)
+
+    def fill():
+        click(page, "Rapportera antal")
+        field(page, "Flygblad").fill("400")
+
+    def edit():
+        field(page, "Flygblad").fill("700")
+
+    is_polled = "The goal's result is polled, and so follows the undo up to two seconds later."
+    trial(f"/goals?goal={GOAL}", fill, "Spara", edit, new_lines=is_polled)
+
+
+@pytest.mark.extended
+@pytest.mark.action(SCREENS + "counter_reports:renderVoidButton.strike:button")
+def test_void_counter_report(trial, page, embedded):
+    sign_in(page, embedded)
+    report = {"counter": "leaflets", "unit": "1280", "day": str(today()), "count": 400}
+    ok(embedded.call("POST", "campaign", "/counter-reports", report))
+    trial(f"/goals?goal={GOAL}", lambda: press_action(page, "Stryk"), "Stryk")
 
 
 @pytest.mark.extended

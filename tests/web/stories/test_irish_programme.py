@@ -291,8 +291,8 @@ def test_irish_installation_runs_three_stories_without_anything_swedish(
         expect(leader.page.locator(".map")).to_have_count(0)
         expect_on_board(leader.page, system, new_members=1, public_meetings=1)
         expect(leader.page.locator("[data-goal=public_meetings]")).to_contain_text("of 80")
-        # The sixth goal has no row, since the only new member can still be called in time.
-        expect(leader.page.locator("[data-goal]")).to_have_count(5)
+        # One goal has no row, since the only new member can still be called in time.
+        expect(leader.page.locator("[data-goal]")).to_have_count(6)
         assert {"/settings", "/annual-report", "/units/*"} <= leftovers.follow_links(
             leader.page, "/"
         )

@@ -39,6 +39,7 @@ import { html, nothing } from "../../ui/html.js";
 import { bar, card, descriptionList } from "../../ui/layout.js";
 import { createResource, renderResource } from "../../ui/resource.js";
 import { createUnitsBelowView } from "./breakdown.js";
+import { createCounterReportsView } from "./counter_reports.js";
 import { createGoalMap } from "./map.js";
 import { createNextStep } from "./next_step.js";
 import { renderOriginNote } from "./targets/origin.js";
@@ -240,6 +241,7 @@ export function createGoalDetailView(context, scoreboard, goal) {
   const renderOverTime = goal.yes_or_no ? null : createChartOverTimeView(page);
   const renderOpenCommitments = createOpenCommitmentsView(page);
   const renderNextStep = createNextStep(context, page);
+  const renderCounterReports = createCounterReportsView(context, page);
   const renderMap = hasMap ? createGoalMap(page) : null;
   const renderUnitsBelow = goal.yes_or_no ? null : createUnitsBelowView(page);
 
@@ -247,7 +249,7 @@ export function createGoalDetailView(context, scoreboard, goal) {
     goalOnScreen = latestGoal;
     return html`
       <div class="split">
-        <div class="stack">${renderSummary(latestGoal, renderNextStep())}${renderOpenCommitments()}${renderUnitsBelow?.()}</div>
+        <div class="stack">${renderSummary(latestGoal, renderNextStep())}${renderOpenCommitments()}${renderCounterReports()}${renderUnitsBelow?.()}</div>
         <div class="stack">${renderOverTime?.(latestGoal)}${renderCategoriesCard(latestGoal)}${renderMap?.()}</div>
       </div>
       <p class="ds-sr-only" role="status">${screenReaderAnnouncement}</p>`;

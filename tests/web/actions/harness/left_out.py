@@ -104,6 +104,7 @@ MARKED_AS_REMOVED = {
         "It logs the mistake for other systems' copies. No screen lists it, and it blocks nothing."
     ),
     "campaign.conversation where void_reason is mistake": "As an activity.",
+    "campaign.counter_report where voided_at": "As an activity.",
     "campaign.calendar_token where revoked_at": "As a role.",
     "metrics.counted_activity without held": "It counts nothing, and makes late events harmless.",
     "membership.journey_completion without count": "As a day's counter.",

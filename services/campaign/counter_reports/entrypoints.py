@@ -1,5 +1,7 @@
 """The routes that log, list, export and void counter reports."""
 
+from dataclasses import dataclass
+from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -10,18 +12,24 @@ from infra.database.paging import Page
 from infra.programme.tree import Tree
 from infra.service import Service, http
 from infra.transport.http import RawResponse, batch, exports
-from infra.transport.http.batch import LoadedItems
+from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
 from services.campaign.counter_reports import log_records, queries, use_cases
 from services.campaign.counter_reports.models import CounterReport
 from services.campaign.counter_reports.schemas import (
     CounterReportRequest,
     CounterReportResponse,
-    CounterReportsBatch,
     CounterReportsExportQuery,
     CounterReportsQuery,
     CounterReportVoidRequest,
 )
+
+
+@dataclass(frozen=True, kw_only=True)
+class CounterReportsBatch(Batch):
+    """Up to 1,000 counter reports. Each item is validated separately."""
+
+    items: Annotated[list[Any], BatchItems(CounterReportRequest)]
 
 
 class CounterReportEntrypoints(Service):

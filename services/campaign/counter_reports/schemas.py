@@ -1,12 +1,11 @@
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Annotated, Any
+from typing import Annotated
 from uuid import UUID
 
 from infra.core.ids import new_id
 from infra.domain.revisions import Revised, derive_revision
 from infra.programme.model import Key
-from infra.transport.http.batch import Batch, BatchItems
 from infra.validation.fields import IsoDate, NewId, QueryBool, UnitCode
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from services.campaign.counter_reports.events import Count, CounterKey
@@ -26,13 +25,6 @@ class CounterReportRequest:
     """The day on which the work was done."""
     count: Count
     """The number to add. It is not a running total."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class CounterReportsBatch(Batch):
-    """Up to 1,000 counter reports. Each item is validated separately."""
-
-    items: Annotated[list[Any], BatchItems(CounterReportRequest)]
 
 
 @dataclass(frozen=True, kw_only=True)

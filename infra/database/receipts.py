@@ -5,7 +5,7 @@ A receipt is written in the write's own transaction, so either both are stored o
 """
 
 from collections.abc import Collection
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import ForeignKey, Index, LargeBinary, bindparam, delete, select, update
@@ -19,8 +19,8 @@ from infra.database.columns import Base, UtcDateTime
 from infra.database.job_records import take_batch
 from infra.database.queries import among_condition
 from infra.localisation import clock
+from infra.programme.retention import RETENTION
 
-KEPT_FOR = timedelta(days=2)
 RECEIPTS_PER_BATCH = 2000
 
 
@@ -95,7 +95,7 @@ def erase_receipts(session: Session, *person_ids: UUID) -> None:
 
 def delete_expired_receipts(session: Session) -> bool:
     """Delete a batch of expired receipts. Returns whether more may remain."""
-    is_old = Receipt.created_at < clock.now() - KEPT_FOR
+    is_old = Receipt.created_at < clock.now() - RETENTION.receipts
     expired = select(Receipt.id).where(is_old | misdated_condition(Receipt.created_at))
     ids = take_batch(session, expired.limit(RECEIPTS_PER_BATCH), id_column=Receipt.id)
     session.execute(delete(Receipt).where(among_condition(session, Receipt.id, ids)))

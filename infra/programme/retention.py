@@ -74,6 +74,8 @@ class RetentionPeriods:
     """The record of an everyday change, such as planning a meeting. Others follow `audit_log`."""
     officer_names: timedelta = timedelta(days=365)
     """The name of a renamed or erased officer, which the two logs show."""
+    receipts: timedelta = timedelta(days=2)
+    """The answer to another system's write, which is kept in case that system repeats it."""
     backups: timedelta = timedelta(days=30)
     """A nightly backup, which still contains the people who were erased after it was taken."""
 

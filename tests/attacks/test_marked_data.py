@@ -159,6 +159,7 @@ def send_marked_headers(site: Site, person: Person, purpose: str) -> None:
         assert site.tell("POST", "membership", "/members", body, **headers).status_code == 201
         path = f"/members/{body['id']}"
         renaming = {"name": "Någon Annan"}
+        headers["Idempotency-Key"] = f"{text} again"
         assert site.ask("PATCH", "membership", path, renaming, X_Purpose=purpose, **headers).ok
         site.tell("POST", "access", "/sign-in/passkey/options", {}, **headers)
         site.tell("GET", "access", "/bli-medlem", **headers)
@@ -172,6 +173,7 @@ def send_marked_context_data(site: Site, person: Person) -> None:
         for text in (person.email, person.mailbox):
             headers: dict[str, object] = {f"nameko.{name}": text for name in CONTEXT_DATA}
             headers["nameko.call_id_stack"] = [text]
+            headers["nameko.idempotency_key"] = f"{text} over RPC"
             headers["nameko.auth_token"] = site.system.token()
             body = unmarked_joining(site)
             properties = dict.fromkeys(("correlation_id", "message_id", "app_id", "type"), text)

@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.events.feed_table import FeedHead
 from infra.localisation import clock
+from infra.programme.counters import OWN
 from infra.programme.tree import ROOT
 from infra.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.queries import first_year_with
@@ -18,6 +19,9 @@ REPORTED_MEASURES = {
 }
 """The work that somebody must report. An import of the register adds none of it."""
 
+SIGNS_OF_USE = (*REPORTED_MEASURES.values(), f"{OWN}.")
+"""The measures that show that the party used Samtal in a year: that work, and its own counters."""
+
 
 def first_year(session: Session) -> int:
     """Return the first year for which the party has any statistics.
@@ -25,7 +29,7 @@ def first_year(session: Session) -> int:
     It is the earliest of the year in which Samtal was installed, the first year with a target, and
     the first year with reported data. Imported members' join dates do not count as data.
     """
-    measures = [*REPORTED_MEASURES.values(), f"{WELCOME_CALL}.due"]
+    measures = [*SIGNS_OF_USE, f"{WELCOME_CALL}.due"]
     years = [
         year_of_installation(session),
         first_year_with(session, ROOT, measures),

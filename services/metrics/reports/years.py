@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.programme.tree import ROOT, Tree
 from services.metrics.counting.queries import matches, values_in_year
-from services.metrics.goals.first_year import REPORTED_MEASURES, year_of_installation
+from services.metrics.goals.first_year import SIGNS_OF_USE, year_of_installation
 from services.metrics.goals.pace import Period
 from services.metrics.goals.scoreboard import GoalReader
 
@@ -25,7 +25,7 @@ def has_last_report(session: Session, tree: Tree, unit: str, today: date) -> boo
 def has_data_in_year(reader: GoalReader, unit: str) -> bool:
     """Return whether the party used Samtal in the report's year, and the unit has any figures.
 
-    A year before the installation counts only if it has conversations, activities or courses.
+    A year before the installation counts only if it has reported work, such as conversations.
     Members and roles do not show that, because an import adds them to earlier years too.
     """
     year = reader.period.year
@@ -33,9 +33,8 @@ def has_data_in_year(reader: GoalReader, unit: str) -> bool:
     if year > this_year:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
-    reported = tuple(REPORTED_MEASURES.values())
     installed_in = year_of_installation(reader.session)
     was_installed = year >= min(installed_in, this_year)
-    has_reported_work = any(count for name, count in flows.items() if matches(name, reported))
+    has_reported_work = any(count for name, count in flows.items() if matches(name, SIGNS_OF_USE))
     was_used = was_installed or has_reported_work
     return was_used and any(reader.measures([unit])[unit].values())

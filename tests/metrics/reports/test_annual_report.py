@@ -214,6 +214,8 @@ def test_first_year_ignores_an_imported_register(metrics: Metrics) -> None:
     long_ago = date(2003, 3, 10)
     count(metrics, ("1001", "members", long_ago, 9), ("1001", "recruited.import", long_ago, 9))
     assert first() == clock.today().year
+    count(metrics, ("1001", "own.leaflets", date(2023, 3, 10), 1))
+    assert first() == 2023
     count(metrics, ("1001", "conversations.door", date(2022, 3, 10), 1))
     assert first() == 2022
     with metrics.database.transaction() as session:

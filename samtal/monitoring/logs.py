@@ -40,7 +40,7 @@ def command() -> None:
 @click.argument("files", nargs=-1, type=click.Path(exists=True, dir_okay=False))
 @click.option("--text", "as_text", is_flag=True, help="Print text, as on a terminal.")
 def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
-    """Show the log lines from all services for one request, conversation report or unit.
+    """Show the log lines from all services for one request, report or unit.
 
     ID is the X-Request-Id of the response, a correlation id from the log, a report's id or a unit's
     code. Without FILES, the command reads standard input. The lines are sorted by when the logged

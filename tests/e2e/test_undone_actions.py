@@ -45,6 +45,7 @@ LEFT_OUT = {
         "a service's log of the events that it has heard, also of those that were corrected",
     ),
     "unit_names": "it explains the units in those logs",
+    "details_changed_at": "it logs when the details were last written, which an undo does too",
     "transfers.id": "it is a serial number",
     "imposed_addresses": "a log of who could have signed in with another record's address",
     "access": "what lets somebody sign in is revoked for good, and the undo says so",

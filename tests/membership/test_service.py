@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
+from unittest.mock import ANY
 from uuid import uuid4
 
 import pytest
@@ -106,6 +107,7 @@ def test_district_token_can_read_any_unit(membership: Client) -> None:
         "open": True,
         "version": 1,
         "valid_from": "1900-01-01",
+        "revision": ANY,
     }
 
 

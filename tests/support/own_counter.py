@@ -5,6 +5,7 @@ from pathlib import Path
 
 from infra.programme.current import PROGRAMME
 from infra.programme.model import Goal, OwnCounter
+from infra.validation.schema import schema_of
 from tests.support.programmes import copy_programme
 
 LEAFLETS = OwnCounter(name={"sv": "Flygblad", "en": "Leaflets"})
@@ -38,3 +39,8 @@ def add_goal() -> None:
     PROGRAMME.goals[GOAL] = goal = Goal(name=LEAFLETS.name, counts="own.leaflets")
     metrics = import_module("services.metrics.goals.programme")
     metrics.GOALS[GOAL] = metrics.Goal(key=GOAL, **vars(goal))
+    # The form for targets sends every goal, and its request was declared when the fork had fewer.
+    schemas = import_module("services.metrics.goals.targets.schemas")
+    changes = schema_of(schemas.TargetsChange).fields["goals"]
+    changes.validators[0].max += 1
+    changes.inner.schema.fields["key"].validators[0].choices += (GOAL,)

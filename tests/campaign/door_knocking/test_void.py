@@ -22,7 +22,6 @@ from infra.domain.organisation import units
 from infra.localisation import clock
 from services.campaign.conversations.corrections import correct_conversation
 from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import log_conversation
 from services.campaign.door_knocking.device_void import void_day
 from services.campaign.door_knocking.schemas import DeviceVoidRequest
@@ -176,8 +175,7 @@ def test_corrected_conversation_is_voided_together_with_its_visit(
     with database.transaction() as session:
         mistake = session.scalars(select(Conversation)).one()
         report = todays_report(count=2, held_on=mistake.held_on, campaign_id=campaign_id)
-        correction = CorrectionRequest(**vars(report))
-        correct_conversation(session, units.load_tree(session), mistake.id, correction)
+        correct_conversation(session, units.load_tree(session), mistake.id, report)
 
     assert round_totals(database, area_id) == [
         RoundTotal(round=1, doors=1, reached=1, conversations=2)

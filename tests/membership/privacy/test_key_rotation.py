@@ -39,9 +39,11 @@ KEYS = Cipher([NEW, OLD])
 
 UNKEYED = {
     "application.token_digest",
+    "held_role.digest",
     "interest_token.digest",
     "local_task.digest",
     "panel_used_token.digest",
+    "petition.digest",
     "signature.link_digest",
     "signature.token_digest",
 }

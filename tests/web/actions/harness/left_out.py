@@ -44,6 +44,7 @@ HISTORY = {
     "*.version": "As the revision.",
     "*.changed_at": "Only what has been changed has this time.",
     "*.updated_at": "As `changed_at`.",
+    "membership.member.details_changed_at": "As `changed_at`.",
     "*.request_digest": "It recognises a repetition of the first version.",
 }
 """What may also differ when an edit follows a stored first version, and is not part of it."""

@@ -47,7 +47,8 @@ def test_recipe_hears_of_every_change_and_skips_its_own(
     leaver = office.post_member(unit=unit)["id"]
     office.post(f"/members/{leaver}/leave", {"left_on": str(clock.today()), "reason": "unpaid"})
     copy = read_copy()
-    assert (copy[payer]["personal"]["city"], copy[payer]["paid_until"]) == ("Lund", next_year)
+    assert copy[payer]["personal"]["city"] == "Lund"
+    assert copy[payer]["paid_until"] == next_year
     assert copy[leaver]["status"] == "left"
 
     assert office.with_purpose(f"/members/{leaver}/erase", {}).ok

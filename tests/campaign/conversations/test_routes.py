@@ -175,7 +175,8 @@ def test_corrected_report_accepts_only_a_replay_of_its_correction(campaign: Clie
     assert replayed == made
     assert changed_status == 409
     assert second_correction_status == 409
-    assert (refusal["type"], refusal["corrected_by"]) == ("conversation_voided", right["id"])
+    assert refusal["type"] == "conversation_voided"
+    assert refusal["corrected_by"] == right["id"]
     rows = list_items(campaign, "from=2022-02-03&to=2022-02-03")
     assert {row["id"]: row["void_reason"] for row in rows} == {
         wrong["id"]: "mistake",

@@ -77,7 +77,8 @@ def test_report_of_a_removed_counter_can_be_repeated_listed_and_voided(
     [report] = list_reports(session, tree, CounterReportsQuery(unit="SE", counter="leaflets")).items
     void_report(session, report)
 
-    assert (repeated.status, new.status) == ("exists", "rejected")
+    assert repeated.status == "exists"
+    assert new.status == "rejected"
     assert published_names(session) == ["counter_report_logged", "counter_report_voided"]
 
 

@@ -150,7 +150,8 @@ def test_connection_takes_back_a_departure_but_not_an_officers(
     refused = membership.post(f"{officer_path}/{action}", undo, token)[1]
 
     assert stale["type"] == "stale_revision"
-    assert (back["status"], back["revision"]) == ("member", membership.get(path)["revision"])
+    assert back["status"] == "member"
+    assert back["revision"] == membership.get(path)["revision"]
     assert refused["type"] == "member_holds_role"
     assert membership.get(officer_path)["status"] == "left"
 

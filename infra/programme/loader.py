@@ -186,7 +186,8 @@ def _read_toml(folder: Path, file: str) -> dict[str, Any]:
     try:
         return tomllib.loads(_read(folder, file))
     except tomllib.TOMLDecodeError as error:
-        message = f"{error}. Correct that line. Put texts in quotes, and write numbers as 5000."
+        advice = "Put texts in quotes, write numbers as 5000, and name each section only once."
+        message = f"{error}. Correct that line. {advice}"
         raise ProgrammeError(folder, [Fault("", message, file)]) from None
 
 

@@ -99,6 +99,11 @@ class Conversation(Replayable, Revisable):
                 "conversations again, so check the day's reports before you log them.",
             )
 
+    def check_not_replaced(self) -> None:
+        """Raise Conflict if the report was corrected, since its replacement still counts."""
+        if conflict := self._replaced_error("already_recorded"):
+            raise conflict
+
     def _replaced_error(self, code: ConflictCode) -> Conflict | None:
         if self.corrected_by is None:
             return None

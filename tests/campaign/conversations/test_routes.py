@@ -161,6 +161,16 @@ def test_correction_replaces_original_report(campaign: Client) -> None:
     }
 
 
+def test_voiding_a_corrected_report_names_the_one_that_still_counts(campaign: Client) -> None:
+    _, wrong = campaign.post("/conversations", body())
+    _, right = campaign.post(f"/conversations/{wrong['id']}/correct", body())
+
+    status, refusal = campaign.post(f"/conversations/{wrong['id']}/void", {"reason": "mistake"})
+
+    assert status == 409
+    assert refusal["corrected_by"] == right["id"]
+
+
 def test_corrected_report_accepts_only_a_replay_of_its_correction(campaign: Client) -> None:
     _, wrong = campaign.post("/conversations", body(held_on="2022-02-03", count=50))
     right = body(held_on="2022-02-03", count=5, topics=["skola"])

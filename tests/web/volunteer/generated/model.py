@@ -33,6 +33,7 @@ class Report:
     taken_back_at: datetime | None = None
     """When the volunteer undid or corrected the report."""
     is_voided_by_officer: bool = False
+    is_corrected: bool = False
     row_voided_at: datetime | None = None
     """When the officer voided it along with the phone's other reports of the day."""
     may_be_lost: bool = False

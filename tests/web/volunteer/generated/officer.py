@@ -220,7 +220,11 @@ class Officer:
         if report.area and report.verdict == "stored":
             # A door's conversation has a report of its own, whose id is derived from the door's.
             report_id = uuid5(report_id, VISIT_SEED if report.door else "conversation 0")
-        self.call("POST", "campaign", f"/conversations/{report_id}/void", {"reason": "mistake"})
+        void = ("POST", "campaign", f"/conversations/{report_id}/void", {"reason": "mistake"})
+        if report.is_corrected:
+            assert not self._attempt(*void), "Its replacement counts, so the void must be refused."
+            return
+        self.call(*void)
         report.is_voided_by_officer = True
 
     def correct_report(self) -> None:
@@ -236,6 +240,7 @@ class Officer:
         body["campaign_id"] = report.campaign_id
         if self._attempt("POST", "campaign", f"/conversations/{report.id}/correct", body):
             report.is_voided_by_officer = True
+            report.is_corrected = True
             self._model.reports.append(correction)
 
     def _stored_reports(self) -> list[Report]:

@@ -43,7 +43,7 @@ SCOPES = (
     "metrics:mail",
     "access:invite",  # Manage canvass links and their sessions.
     "access:settings",  # Manage connections and webhooks.
-    "access:webhook",  # Read a webhook's state. Every connection can read that of its own.
+    "access:webhook",  # See and retry a webhook. Every connection can do so with its own.
     "access:mail",
     "mail:invite",  # Send invitations.
     "mail:send",  # Send mailings.

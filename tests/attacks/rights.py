@@ -85,6 +85,7 @@ FROM_THE_ROOT = {
     "DELETE /connections/{name}",
     "GET /webhooks",
     "GET /webhooks/{connection}",
+    "POST /webhooks/{connection}/retry",
     "POST /connections/{name}/webhook",
     "PUT /connections/{name}/webhook",
     "DELETE /connections/{name}/webhook",

@@ -95,6 +95,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/oauth/token",
     "/exports/goals.csv",
     "/exports/goals.xlsx",
+    "/exports/goals/{key}/series.csv",
 }
 """Routes that use an invitation, link, code, passkey or cookie instead of a bearer token."""
 

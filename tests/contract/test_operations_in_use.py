@@ -36,6 +36,7 @@ REASONS = {
     "A spreadsheet fetches it.": [
         "access GET /exports/goals.csv",
         "access GET /exports/goals.xlsx",
+        "access GET /exports/goals/{}/series.csv",
     ],
     "A mail program follows `List-Unsubscribe`.": ["mail GET /unsubscribe"],
     "The demo assigns its areas with it.": ["campaign POST /areas/{}/assignments"],

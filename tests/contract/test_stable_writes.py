@@ -111,6 +111,7 @@ CASES = {
     "withdraw_enrolment": Case(ENROLMENT, f"POST {ENROLMENTS}", {"member_ids": ...}),
     "set_target": replace(OTHER_TARGET, own={"target": 5, "force": True}),
     "withdraw_target": replace(OTHER_TARGET, sent={"target": 8, "force": True}),
+    "retry_webhook": Case(None),
 }
 
 NOT_WRITES = {"search_fees", "search_members"}
@@ -120,6 +121,7 @@ WITHOUT_REVISION = {
     "enrol": "it creates records under the one in its path",
     "record_attendance": "it takes `version`",
     "record_member_opt_out": "it only adds an opt-out, which must never be refused",
+    "retry_webhook": "it overwrites nothing that anybody has entered",
 }
 """The writes that have a record in their path, and still take no `revision`."""
 

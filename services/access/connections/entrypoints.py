@@ -5,6 +5,8 @@ role events. Otherwise a chair who has just been removed could still create a se
 only takes access away skips the wait, so that it also works while membership is down.
 """
 
+from urllib.parse import quote
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -117,6 +119,14 @@ class ConnectionEntrypoints(AccessBase):
     ) -> RawResponse:
         """Fetch `/goals.xlsx` from metrics, given a connection's id and secret as Basic."""
         return self._fetch_goal_export("goals.xlsx", headers.authorization, parameters)
+
+    @http("GET", "/exports/goals/<key>/series.csv", None)
+    def fetch_goal_series(
+        self, key: str, headers: schemas.ClientHeaders, parameters: dict[str, str]
+    ) -> RawResponse:
+        """Fetch a goal's `series.csv` from metrics, given a connection's id and secret as Basic."""
+        path = f"goals/{quote(key)}/series.csv"
+        return self._fetch_goal_export(path, headers.authorization, parameters)
 
     @timer(interval=5, eager=True, runs_after_leap=True)
     def sync_suspensions(self) -> bool:

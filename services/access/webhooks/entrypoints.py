@@ -1,6 +1,6 @@
 """The routes that manage webhooks, and the provider that runs their deliverer.
 
-A connection may read the state of its own webhook. Only a party chair or the operator may use the
+A connection may read and retry its own webhook. Only a party chair or the operator may use the
 other routes. The use cases check that, and recent authentication, when they lock the webhook.
 """
 
@@ -79,10 +79,20 @@ class WebhookEntrypoints(AccessBase):
 
         Every connection has the scope, but only for its own webhook.
         """
-        permissions.check_may_read(session, self.caller, connection)
-        webhook = session.get(Webhook, connection)
-        if webhook is None:
-            raise NotFound("The connection has no webhook. Ask the party's chair to add one.")
+        return use_cases.describe_state(session, self._get_own(session, connection))
+
+    @http("POST", "/webhooks/<connection>/retry", "access:webhook", in_stable_api=True)
+    def retry_webhook(
+        self, session: Session, connection: str, body: EmptyRequest
+    ) -> schemas.WebhookState:
+        """Send a webhook's failed events again now, also if Samtal has given up.
+
+        Every connection has the scope, but only for its own webhook. The events are sent within
+        seconds of the response.
+        """
+        webhook = self._get_own(session, connection)
+        permissions.check_not_suspended(webhook)
+        use_cases.retry_now(session, connection)
         return use_cases.describe_state(session, webhook)
 
     @http("POST", "/connections/<name>/webhook", "access:settings")
@@ -181,6 +191,13 @@ class WebhookEntrypoints(AccessBase):
         with self.database.read_only() as session:
             owners.SUSPENDED.set(owners.count_suspended(session))
         read_webhook_gauges(self.database, self.deliverer)
+
+    def _get_own(self, session: Session, name: str) -> Webhook:
+        permissions.check_may_watch(session, self.caller, name)
+        webhook = session.get(Webhook, name)
+        if webhook is None:
+            raise NotFound("The connection has no webhook. Ask the party's chair to add one.")
+        return webhook
 
     def _lock_for_replay(
         self, session: Session, name: str, request: schemas.ReplayRequest

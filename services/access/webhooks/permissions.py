@@ -24,12 +24,12 @@ from services.access.webhooks import schemas
 from services.access.webhooks.models import OPERATOR_EVENTS, Webhook
 
 
-def check_may_read(session: Session, caller: Caller, name: str) -> None:
+def check_may_watch(session: Session, caller: Caller, name: str) -> None:
     """Raise Forbidden unless the caller is the connection `name`, a party chair or the operator."""
     if STABLE_ONLY not in caller.scopes:
         check_manager(session, caller)
     elif caller.subject != name:
-        raise Forbidden("A connection can only read its own webhook. Put its client id in the URL.")
+        raise Forbidden("A connection can only use its own webhook. Put its client id in the URL.")
 
 
 def check_may_follow(caller: Caller, events: Iterable[str]) -> None:

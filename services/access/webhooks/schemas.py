@@ -154,7 +154,7 @@ class FeedDelivery:
     delivered_at: datetime | None
     """When the receiver last accepted an event."""
     failures: int
-    """How many attempts in a row have failed. A success or a replay resets it."""
+    """How many attempts in a row have failed. A success or replay resets it, a retry makes it 1."""
     failing_since: datetime | None
     """When the first of those attempts failed."""
     error: str | None
@@ -162,7 +162,7 @@ class FeedDelivery:
     retry_at: datetime | None
     """When the failed event is sent again."""
     is_stopped: bool
-    """Whether Samtal has given up, until the party's chair or the operator resumes the webhook."""
+    """Whether Samtal has given up, until somebody retries or resumes the webhook."""
     attempts: list[DeliveryAttempt]
     """The latest 20 attempts, newest first."""
 

@@ -214,6 +214,16 @@ def resume(session: Session, name: str, source: str | None = None) -> None:
     session.execute(statement.values(NO_FAILURE))
 
 
+def retry_now(session: Session, name: str) -> None:
+    """Make the failed deliveries due, and begin their delays anew.
+
+    Unlike `resume`, this keeps `failing_since`, so that a system which keeps retrying in vain does
+    not hide its fault from the operator.
+    """
+    statement = update(FeedPosition).filter_by(webhook=name).where(FeedPosition.failures > 0)
+    session.execute(statement.values(failures=1, retry_at=clock.now()))
+
+
 def remove(session: Session, caller: Caller, name: str) -> None:
     session.delete(get_for_change(session, caller, name))
     record_change(session, caller, name, "changed")

@@ -51,6 +51,10 @@ def test_file_has_the_figures_of_the_day_asked_for(system):
     goals = rows_by_goal(fetch(system, credentials, f"goals.csv?{query}"), branch)
     header, *_ = cells(fetch(system, credentials, f"goals.xlsx?{query}").content)
 
+    series = f"goals/conversations/series.csv?unit={branch}&step=week&from={day}"
+    weeks = csv.DictReader(fetch(system, credentials, series).text.splitlines())
+
+    assert sum(int(week["value"]) for week in weeks) == 7
     assert goals["conversations"]["value"] == "3"
     assert goals["conversations"]["as_of"] == str(day)
     assert goals["conversations"]["goal_name"] == "Väljarsamtal"
@@ -94,6 +98,12 @@ def test_secret_opens_no_other_export(embedded):
 
     assert requests.get(url, auth=credentials, timeout=30).status_code == 401
     assert fetch(embedded, credentials, "conversations.csv").status_code == 404
+
+
+def test_key_of_a_goal_cannot_name_another_path(embedded):
+    response = fetch(embedded, connect(embedded), "goals/conversations%3F/series.csv")
+
+    assert response.status_code == 404
 
 
 def test_spreadsheet_is_told_to_retry_while_metrics_is_down():

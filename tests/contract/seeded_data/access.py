@@ -217,6 +217,7 @@ EXAMPLES = {
         samples={"since": "2026-05-01"},
         replay="harmless",
     ),
+    "access POST /webhooks/{connection}/retry": Example(lambda _: {}, replay="harmless"),
     "access POST /connections/{name}/webhook/test": Example(
         lambda _: {}, path=_WEBHOOK, replay="harmless"
     ),

@@ -49,7 +49,7 @@ NOT_REPEATED = {
         remove_member_bounce remove_prospect_bounce take_task nominate invite_to_wave
         restore_activity restore_completion reopen_area reopen_support_agreement
         share_template publish_annual_plan publish_board_answer publish_privacy_notice
-        resend_message confirm_messages replay_webhook
+        resend_message confirm_messages replay_webhook retry_webhook
     """,
     "it is ordinary work, whose loss lets nobody in and shows nothing that was taken down": """
         set_organisation

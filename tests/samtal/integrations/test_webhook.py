@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 import requests
 
+from tests.access.client import ok
 from tests.access.webhooks.sample_site import Site, site
 from tests.conftest import System
 from tests.samtal import in_process
@@ -90,7 +91,7 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
         assert "There is no webhook" in samtal("webhook", "remove", "atlas", ok=False)
 
 
-def test_failing_webhook_is_shown_to_its_own_system_and_the_operator(
+def test_failing_webhook_is_shown_to_the_operator_and_retried_by_its_own_system(
     tmp_path: Path, site: Site
 ) -> None:
     installation = Installation(tmp_path / "var", {})
@@ -129,6 +130,22 @@ def test_failing_webhook_is_shown_to_its_own_system_and_the_operator(
         metrics = system.call("GET", "access", "/prometheus").text
         assert 'samtal_webhook_failures{source="campaign",webhook="atlas"}' in metrics
         assert 'samtal_webhook_lag_seconds{source="campaign",webhook="atlas"}' in metrics
+
+        def retry(token: str) -> requests.Response:
+            return system.call("POST", "access", "/webhooks/atlas/retry", {}, token)
+
+        def read_feed() -> dict[str, object]:
+            return read_state(own_token).json()["feeds"][0]
+
+        site.status = 410
+        failing_since = read_feed()["failing_since"]
+        ok(retry(own_token))
+        eventually(lambda: read_feed()["is_stopped"], "Samtal gives up")
+        assert read_feed()["failing_since"] == failing_since
+        site.status = 204
+        assert retry(other_token).status_code == 403
+        ok(retry(own_token))
+        eventually(lambda: read_feed()["failures"] == 0, "the event is delivered")
 
 
 @pytest.fixture

@@ -170,7 +170,8 @@ def test_reference_offers_no_feed_of_internal_events(page: Page) -> None:
     expect(page.get_by_text("it has no operation to try")).to_be_visible()
     expect(page.locator(".opblock, .opblock-tag")).to_have_count(0)
     page.goto("/access/docs")
-    expect(page.locator(".opblock-summary-path")).to_have_text(["/webhooks/{connection}"])
+    paths = ["/webhooks/{connection}", "/webhooks/{connection}/retry"]
+    expect(page.locator(".opblock-summary-path")).to_have_text(paths)
     expect(page.locator(".opblock-tag")).to_have_text(["webhooks"])
 
 

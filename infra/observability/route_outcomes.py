@@ -1,6 +1,7 @@
 """Notes which routes fail and succeed in this process, until `RouteMonitor` collects the notes.
 
-An `operation` names a route together with its transport: `POST /members` or `RPC join`.
+An `operation` names a route together with its transport: `POST /members` or `RPC join`. All
+the writes of one connection are noted as one more operation, such as `connection website`.
 """
 
 from dataclasses import dataclass, field
@@ -15,6 +16,8 @@ from infra.observability.error_text import summary
 from infra.security import context
 
 log = structlog.get_logger(__name__)
+
+CONNECTION = "connection "
 
 
 @dataclass
@@ -47,10 +50,7 @@ class RouteOutcomes:
             # The request is untraced, so its line gets an id of its own, and no caller.
             about = context.Context(service=about.service)
         request_id = about.correlation_id or str(new_id())
-        earlier = self.failures.get(operation)
-        in_a_row = earlier.in_a_row + 1 if earlier else 1
-        failure = Failure(summary(error), request_id, clock.now(), in_a_row)
-        self.failures[operation] = failure
+        failure = self._add(operation, summary(error), request_id)
         with context.use_context(about):
             # With `correlation_ids`, a repeat keeps its line, so that any reported id is found.
             log.error(
@@ -60,6 +60,21 @@ class RouteOutcomes:
                 correlation_ids=[request_id],
                 exc_info=error,
             )
+
+    def accepted_write(self) -> None:
+        """Note that a write of the calling connection was carried out."""
+        self.succeeded(f"{CONNECTION}{context.current().caller}")
+
+    def refused_write(self, error: str) -> None:
+        """Note that a write of the calling connection was refused."""
+        about = context.current()
+        self._add(f"{CONNECTION}{about.caller}", error, about.correlation_id or str(new_id()))
+
+    def _add(self, operation: str, error: str, request_id: str) -> Failure:
+        earlier = self.failures.get(operation)
+        in_a_row = earlier.in_a_row + 1 if earlier else 1
+        self.failures[operation] = Failure(error, request_id, clock.now(), in_a_row)
+        return self.failures[operation]
 
     def collect(self) -> "RouteOutcomes":
         """Return the notes so far, and begin anew."""

@@ -5,7 +5,8 @@ A route keeps failing in one of two ways:
     fails, fails                            until it succeeds, however far apart the calls are
     fails, succeeds, fails, succeeds, fails until it has not failed for three minutes
 
-The second is what one broken replica or record looks like. While no route fails, nothing is
+The second is what one broken replica or record looks like. A connection's refused writes are kept
+in the same way, but are reported only if they are many in a row. While nothing fails, nothing is
 written.
 """
 
@@ -23,7 +24,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import BACKGROUND, UNCHANGED, Base, UtcDateTime, insert_ignore
 from infra.localisation import clock
 from infra.observability import route_outcomes
-from infra.observability.route_outcomes import Failure, RouteOutcomes
+from infra.observability.route_outcomes import CONNECTION, Failure, RouteOutcomes
 from infra.service.dependencies import Provider
 from infra.transport.workers import spawn_thread
 
@@ -32,12 +33,13 @@ RESTING_SECONDS = 60.0
 """How often a process without failures looks for faults that its successes have ended."""
 
 MIN_IN_A_ROW = 2
+MIN_REFUSED_IN_A_ROW = 10
 MIN_RELAPSES = 2
 RECENT = timedelta(minutes=3)
 """A failure after a success is a relapse if the failure before it was this recent."""
 
 MIN_DURATION = timedelta(minutes=1)
-"""Relapses are reported once they span this long, so that a brief burst wakes nobody."""
+"""Relapses and refusals are reported once they span this long, so a brief burst wakes nobody."""
 
 KEPT = timedelta(days=8)
 """How long a route that nobody calls keeps its fault. A weekly call is thus still noticed."""
@@ -63,10 +65,15 @@ class RouteFault(Base):
         return is_misdated or now - self.failed_at >= (KEPT if self.in_a_row else RECENT)
 
     @property
+    def is_connection(self) -> bool:
+        return self.operation.startswith(CONNECTION)
+
+    @property
     def is_persistent(self) -> bool:
-        if self.in_a_row >= MIN_IN_A_ROW:
-            return True
-        return self.relapses >= MIN_RELAPSES and self.failed_at - self.since >= MIN_DURATION
+        has_lasted = self.failed_at - self.since >= MIN_DURATION
+        if self.is_connection:
+            return self.in_a_row >= MIN_REFUSED_IN_A_ROW and has_lasted
+        return self.in_a_row >= MIN_IN_A_ROW or (self.relapses >= MIN_RELAPSES and has_lasted)
 
     def is_ended_by(self, outcomes: RouteOutcomes) -> bool:
         """Whether the outcomes have a success that ends the failures in a row."""
@@ -74,7 +81,8 @@ class RouteFault(Base):
         return self.in_a_row > 0 and succeeded_at is not None and succeeded_at > self.failed_at
 
     def add(self, failure: Failure) -> None:
-        if failure.failed_at - self.failed_at >= RECENT:
+        is_after_pause = failure.failed_at - self.failed_at >= RECENT
+        if self.in_a_row == 0 if self.is_connection else is_after_pause:
             self.relapses = 0
             self.since = failure.failed_at
         elif self.in_a_row == 0:
@@ -99,8 +107,19 @@ class FailingRoute:
 
 
 @dataclass(frozen=True)
+class RefusedConnection:
+    """A connection whose last `count` writes were refused, with the code and id of the latest."""
+
+    name: str
+    count: int
+    error: str
+    request_id: str
+
+
+@dataclass(frozen=True)
 class RoutesReport:
     routes: list[FailingRoute]
+    connections: list[RefusedConnection]
 
 
 class RouteMonitor(Provider):
@@ -126,6 +145,7 @@ class RouteMonitor(Provider):
         self.sync()
         now = clock.now()
         recent_from = max(now - RECENT, self._started_at)
+        faults = [f for f in self._read_faults() if f.is_persistent and not f.is_over(now)]
         routes = [
             FailingRoute(
                 fault.operation,
@@ -134,10 +154,20 @@ class RouteMonitor(Provider):
                 fault.failed_at,
                 is_recent=fault.failed_at >= recent_from,
             )
-            for fault in self._read_faults()
-            if fault.is_persistent and not fault.is_over(now)
+            for fault in faults
+            if not fault.is_connection
         ]
-        return RoutesReport(routes)
+        connections = [
+            RefusedConnection(
+                fault.operation.removeprefix(CONNECTION),
+                fault.in_a_row,
+                fault.error,
+                fault.request_id,
+            )
+            for fault in faults
+            if fault.is_connection
+        ]
+        return RoutesReport(routes, connections)
 
     def sync(self) -> None:
         """Store this process's failures, and end the faults of the routes that have succeeded."""

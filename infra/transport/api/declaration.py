@@ -11,10 +11,11 @@ from marshmallow import ValidationError
 
 from infra.core.errors import Forbidden, Invalid, Problem, TooLarge, invalid
 from infra.formats import json
-from infra.observability import record_log, refusals
+from infra.observability import record_log, refusals, route_outcomes
 from infra.security import context
 from infra.security.caller import Caller
 from infra.security.scopes import STABLE_ONLY
+from infra.validation.batch_results import BatchResponse
 from infra.validation.fields import SubtreeFilter
 from infra.validation.schema import load as load_dataclass
 from infra.validation.schema import schema_of
@@ -180,6 +181,24 @@ class Route:
                 sent = {**(body if isinstance(body, dict) else {}), **path_values}
                 record_log.log_refusal(self.logs_refused, sent, error)
             raise
+
+    def note_answer(self, answer: object) -> None:
+        """Note whether a connection's write was refused. `answer` is a result or a Problem.
+
+        A batch counts as refused if all its items are. Samtal's own failures count as nothing.
+        """
+        about = context.current()
+        if not (self.writes and about.is_connection and about.service):
+            return
+        outcomes = route_outcomes.of(about.service)
+        operation = f"{self.method} {self.url}"
+        if isinstance(answer, Problem):
+            if answer.status < 500:
+                outcomes.refused_write(f"{answer.code} at {operation}")
+        elif isinstance(answer, BatchResponse) and 0 < answer.rejected == len(answer.results):
+            outcomes.refused_write(f"{answer.results[0].type} at {operation}")
+        else:
+            outcomes.accepted_write()
 
     def describe_refusal(self, problem: Problem) -> dict[str, Any]:
         """Return the log fields that say why a request to this route was refused."""

@@ -103,6 +103,8 @@ class Application:
         The response is the problem document, or an HTML error page if a browser followed a link.
         """
         route = endpoint.route
+        if route:
+            route.note_answer(problem)
         refusal = route.describe_refusal(problem) if route else describe_refusal(problem)
         has_token = request.headers.get("Authorization", "").lower().startswith("bearer ")
         if problem.status == 401:

@@ -214,4 +214,5 @@ class HttpEntrypoint(HttpRequestHandler):
                     pause=pause,
                     keyed_write=write,
                 )
+            route.note_answer(result)
             return response_to(request, result, route.response)

@@ -112,6 +112,7 @@ class RpcEntrypoint(Entrypoint):
         # Over HTTP, the NAMEKO_ERRORS would have been Malformed.
         problem = error if isinstance(error, Problem) else Malformed()
         self._count(problem.status, seconds)
+        self.route.note_answer(problem)
         log.info(
             "call_answered",
             method=self.method_name,
@@ -153,6 +154,7 @@ class RpcEntrypoint(Entrypoint):
                 result = run_worker(
                     self, (), arguments | loaded, caller=caller, pause=pause, keyed_write=write
                 )
+            route.note_answer(result)
             if isinstance(result, RawResponse) and isinstance(result.body, bytes):
                 return result.body
             return as_json(result, route.response)

@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.localisation import clock
 from infra.observability.route_outcomes import RouteOutcomes
 from infra.security.context import Context, use_context
-from infra.service.route_monitor import FailingRoute, RouteMonitor
+from infra.service.route_monitor import FailingRoute, RefusedConnection, RouteMonitor
 
 JOIN = "POST /members"
 
@@ -41,6 +41,18 @@ class Replica:
     def succeed(self, operation: str = JOIN) -> None:
         self.monitor.outcomes.succeeded(operation)
         self.monitor.sync()
+
+    def write(self, *, refused: int = 0) -> None:
+        """Refuse so many writes of the website, or accept one."""
+        with use_context(Context("4e5f", caller="website")):
+            for _ in range(refused):
+                self.monitor.outcomes.refused_write("invalid")
+            if not refused:
+                self.monitor.outcomes.accepted_write()
+        self.monitor.sync()
+
+    def refused(self) -> list[RefusedConnection]:
+        return self.monitor.report().connections
 
     def failing(self) -> list[FailingRoute]:
         return list(self.monitor.report().routes)
@@ -131,6 +143,30 @@ def test_brief_burst_is_not_reported(database: Database) -> None:
         replica.fail()
         replica.succeed()
     assert replica.failing() == []
+
+
+@pytest.mark.parametrize("minutes_apart", [1, 24 * 60])
+def test_connection_is_reported_while_all_its_writes_are_refused(database, wait, minutes_apart):
+    replica = Replica(database)
+    replica.write(refused=9)
+    wait(minutes_apart)
+    Replica(database).write(refused=1)
+    assert replica.refused() == [RefusedConnection("website", 10, "invalid", "4e5f")]
+    assert replica.failing() == []
+    replica.write()
+    assert replica.refused() == []
+
+
+def test_ordinary_refusals_are_not_reported(database, wait):
+    replica = Replica(database)
+    for _ in range(3):
+        replica.write(refused=5)
+        wait(1)
+        replica.write(refused=4)
+        assert replica.refused() == []
+        replica.write()
+    replica.write(refused=100)
+    assert replica.refused() == []
 
 
 def test_untraced_failure_gets_an_id_to_follow() -> None:

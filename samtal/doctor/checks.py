@@ -1,13 +1,15 @@
-"""Runs the checks of `samtal doctor`, skipping those that an earlier failure would make fail.
+"""Runs the checks of `samtal doctor`, so that one fault never hides another.
 
-The caller first runs `check_essentials`. If the database, the broker and all services work, it goes
-on to `check_details`. Otherwise it can use `check_during_failure`, to show what still works.
+Each check names what it needs: a service's process, a service's database or the broker. It is
+skipped only if one of those cannot be used at all. A check that runs, and fails because of another
+fault, is left out later, by `list_causes`.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from email.utils import parsedate_to_datetime
+from functools import partial
 
 from infra.config import SERVICES, Config
 from infra.observability.remedies import is_compose, start_command
@@ -23,28 +25,33 @@ from samtal.doctor import (
     key_location,
     lost_events,
     mail,
-    management,
     programme,
     proxy,
     roles,
     services,
-    subscribers,
     webhooks,
 )
 from samtal.doctor.counters import check_counters
-from samtal.doctor.finding import Finding, assign_part, check
+from samtal.doctor.finding import Finding, assign_part, check, describe_error
 from samtal.doctor.gateway import certificate_findings, check_gateway
 from samtal.doctor.machine import check_clock, check_disk
 from samtal.doctor.sign_in import check_address, check_chair, check_matching, check_provider
 
 SCOPES = ("metrics:read", "events:read", "ops", "access:settings")
 
+BROKER = "broker"
+DATABASES = tuple(f"{service} database" for service in SERVICES)
+
+
+def whole(service: str) -> tuple[str, str]:
+    """Return the needs of a check that asks a service about what it has stored."""
+    return f"{service} database", service
+
 
 class DoctorRun:
-    """One run of `samtal doctor`'s checks.
+    """One run of `samtal doctor`'s checks: first `check_essentials`, and then `check_details`.
 
-    `everything` is the option --all. It keeps checking after a failure, and adds two checks that
-    only give information.
+    `everything` is the option --all, which adds two checks that only give information.
     """
 
     def __init__(self, settings: Config, *, everything: bool = False) -> None:
@@ -58,140 +65,173 @@ class DoctorRun:
         """The services that answer over HTTP."""
         self.essentials_work = False
         """Whether the database, the broker and all services work. `check_essentials` sets it."""
+        self._missing = {service: service for service in SERVICES if service not in self.running}
+        """The needs that are not met, each with the words that the operator reads for it."""
+        self._is_idle = False
+        """Whether all is stopped, or Samtal has never run, so that one finding says it all."""
+
+    def skip(self, name: str, needs: Sequence[str]) -> list[Finding]:
+        """Return a finding that the named check is skipped, or nothing if its needs are met."""
+        missing = [self._missing[need] for need in needs if need in self._missing]
+        return [Finding(True, name, f"without {missing[0]}", remark="skipped")] if missing else []
+
+    def run(
+        self,
+        name: str,
+        needs: Sequence[str],
+        function: Callable[..., Iterable[Finding] | Finding],
+        *arguments: object,
+    ) -> list[Finding]:
+        """Return the findings of `function`, unless it is skipped. An error is one more failure."""
+        findings = self.skip(name, needs)
+        if findings:
+            return findings
+        try:
+            result = function(*arguments)
+            findings.extend([result] if isinstance(result, Finding) else result)
+        except Exception as error:
+            findings.append(Finding(False, name, describe_error(name, error)))
+        return findings
 
     def check_essentials(self) -> list[Finding]:
         """Run the checks that are fast enough to repeat every few seconds."""
         settings = self.settings
-        database_connection = database.connection_finding(settings)
-        broker_connection = broker.connection_finding(settings)
-        if not self.running:
-            explanation = self._explain_no_services(database_connection, broker_connection)
-            if explanation:
-                return [explanation]
-        database_findings = self._check_database(database_connection)
-        may_use_database = self._may_continue_after(database_findings)
-        findings = assign_part("database", database_findings)
-        findings += assign_part("broker", [broker_connection])
-        if may_use_database:
-            findings += self._check_services()
+        database_server = database.connection_finding(settings)
+        broker_server = broker.connection_finding(settings)
+        if not self.running and (idle := self._explain_idle(database_server, broker_server)):
+            self._is_idle = True
+            self._missing |= dict.fromkeys(DATABASES, "the database")
+            # A full disk may be what has stopped the containers.
+            return [idle, *(self._check_disk() if is_compose() else [])]
+        if not broker_server.ok:
+            self._missing[BROKER] = "the broker"
+        findings = assign_part("database", self._check_databases(database_server))
+        findings += assign_part("broker", [broker_server])
+        findings += self._check_services()
         self.essentials_work = all(finding.ok for finding in findings)
 
-        # Later failures don't count as essential, so the detailed checks still run. They may find
-        # the cause of an outage that a service reports here, such as an unreachable mail server.
-        outages = list(services.outage_findings(self.client, self.running))
-        findings += [*outages, *self._explain_rejected_events(outages)]
-        if may_use_database and "membership" in self.running:
-            findings.append(last_backup.finding(settings))
-            if is_compose():
-                findings.append(last_backup.copy_finding(settings))
-        # Checked even when a server is down, because a full disk may be what stopped the server.
+        findings += services.outage_findings(self.client, self.running)
+        findings += self.run("backup", whole("membership"), last_backup.finding, settings)
+        if is_compose():
+            findings.append(last_backup.copy_finding(settings))
         if settings.embedded or is_compose():
-            findings += assign_part("disk", [check("disk", check_disk, settings.home)])
+            findings += self._check_disk()
         findings += images.findings()
-        return findings + assign_part("certificate", certificate_findings(settings))
+        certificate = self.run("certificate", (), certificate_findings, settings)
+        return findings + assign_part("certificate", certificate)
 
     def check_details(self) -> Iterator[Finding]:
-        """Run the slower checks, such as the mail server login, after `check_essentials`."""
+        """Run the slower checks, such as the mail server login."""
+        if self._is_idle:
+            return
         settings = self.settings
         client = self.client
-        running = self.running
-        if not (self.essentials_work or self.everything):
-            return
         if settings.embedded:
-            yield from key_location.findings(settings)
+            yield from self.run("key location", (), key_location.findings, settings)
         else:
-            yield from assign_part("broker", broker.findings(settings))
-            for service in SERVICES:
-                yield from database.findings(settings, service)
-        for service in running:
-            yield check(f"{service} live", _check_live, client, service)
-        yield from clock_leaps.findings(client, running)
-        yield from programme.findings(client, running)
-        yield from self._check_sign_in()
-        yield from proxy.findings(settings)
-        for service in running:
-            yield from services.findings(client, service)
-            yield from services.restart_findings(settings, service)
-        yield from lost_events.findings(settings, running)
-        if "membership" in running:
-            yield from roles.findings(settings)
-        if "metrics" in running:
-            yield check("counters", check_counters, settings)
-        if "mail" in running:
-            yield from assign_part("mail", mail.findings(client))
-        yield from webhooks.findings(settings)
-
-    def check_during_failure(self) -> Iterator[Finding]:
-        """Check the services that still run. This replaces `check_details` during a failure."""
+            yield from assign_part(
+                "broker", self.run("queues", [BROKER], broker.findings, settings)
+            )
+        working = [service for service in SERVICES if self._has(*whole(service))]
         for service in SERVICES:
-            if service in self.running:
-                yield from services.findings(self.client, service)
-                yield from services.restart_findings(self.settings, service)
-            else:
-                yield Finding(False, service, "stopped", summary="stopped")
-        yield from lost_events.findings(self.settings, self.running)
-        if self.settings.broker_api:
-            yield from subscribers.subscriber_findings(self.settings)
-        if "access" in self.running:
-            yield from webhooks.findings(self.settings)
+            yield from self._check_work(service, working)
+        yield from self.run("clock", (), clock_leaps.findings, client, working)
+        yield from self.run("programme", (), programme.findings, client, working)
+        yield from self._check_sign_in()
+        yield from self.run("proxy", (), proxy.findings, settings)
+        yield from self.run("lost events", (), lost_events.findings, settings, working)
+        yield from self.run("roles", whole("membership"), roles.findings, settings)
+        yield from self._check("counters", whole("metrics"), check_counters, settings)
+        yield from assign_part(
+            "mail", self.run("sending mail", whole("mail"), mail.findings, client)
+        )
+        yield from self.run("webhooks", whole("access"), webhooks.findings, settings)
 
-    def _explain_no_services(
-        self, database_connection: Finding, broker_connection: Finding
-    ) -> Finding | None:
-        """Return one finding in place of many if all is stopped, or if Samtal has never run."""
-        if is_compose() and not database_connection.ok and not broker_connection.ok:
+    def _has(self, *needs: str) -> bool:
+        return self._missing.keys().isdisjoint(needs)
+
+    def _check(
+        self, name: str, needs: Sequence[str], function: Callable[..., str], *arguments: object
+    ) -> list[Finding]:
+        return self.run(name, needs, partial(check, name, function, *arguments))
+
+    def _explain_idle(self, database_server: Finding, broker_server: Finding) -> Finding | None:
+        if is_compose() and not database_server.ok and not broker_server.ok:
             return Finding(False, "services", f"Samtal is stopped. Run: {start_command()}")
-        if database_connection.ok and broker_connection.ok:
+        if database_server.ok and broker_server.ok:
             return first_start.finding(self.settings)
         return None
 
-    def _explain_rejected_events(self, outages: Sequence[Finding]) -> list[Finding]:
-        """Find why the broker rejects events, if another fault holds back the detailed checks."""
-        is_rejecting = any(outage.summary == "publishing outage" for outage in outages)
-        are_details_skipped = not (self.essentials_work or self.everything)
-        if is_rejecting and are_details_skipped and self.settings.broker_api:
-            return assign_part("broker", management.rejection_findings(self.settings))
-        return []
+    def _check_disk(self) -> list[Finding]:
+        return assign_part("disk", self._check("disk", (), check_disk, self.settings.home))
 
-    def _check_database(self, connection: Finding) -> list[Finding]:
-        """Check the schemas if the connection works, and then the data key if they are current."""
-        findings = [connection]
-        if self._may_continue_after(findings):
-            findings += database.schema_findings(self.settings)
-        if self._may_continue_after(findings):
-            findings.append(data_key.finding(self.settings))
-        return findings
-
-    def _may_continue_after(self, findings: Sequence[Finding]) -> bool:
-        return self.everything or all(finding.ok for finding in findings)
+    def _check_databases(self, server: Finding) -> Iterator[Finding]:
+        """Check each service's database. One that is locked or read-only can still be read."""
+        settings = self.settings
+        yield server
+        if not server.ok:
+            self._missing |= dict.fromkeys(DATABASES, "the database")
+        for service, name in zip(SERVICES, DATABASES, strict=True):
+            if settings.embedded and not (settings.home / f"{service}.db").exists():
+                continue
+            if server.ok:
+                [schema] = self._check(name, (), database.check_schema, settings, service)
+                yield schema
+                if not schema.ok:
+                    self._missing[name] = f"the database of {service}"
+            if not settings.embedded:
+                yield from self._check(
+                    f"{name} writes", [name], database.check_writes, settings, service
+                )
+        yield from self.run(data_key.NAME, ["membership database"], data_key.finding, settings)
 
     def _check_services(self) -> Iterator[Finding]:
         stopped = []
-        for service in SERVICES:
-            if service in self.running:
-                continue
+        for service, stored in zip(SERVICES, DATABASES, strict=True):
+            restarts = self.run(
+                f"{service} restarts", [stored], services.restart_findings, self.settings, service
+            )
+            yield from restarts
             # A service that keeps crashing needs another remedy than being started.
-            if restarts := services.restart_findings(self.settings, service):
-                yield from restarts
-            else:
+            if service not in self.running and all(finding.ok for finding in restarts):
                 stopped.append(service)
+            yield from self._check(
+                f"{service} ready", whole(service), _check_ready, self.client, service
+            )
         if stopped:
             command = start_command(*(SERVICES if self.settings.embedded else stopped))
             text = f"stopped, or still starting: {', '.join(stopped)}. Run: {command}"
-            yield Finding(False, "services", text)
-        for service in self.running:
-            yield check(f"{service} ready", _check_ready, self.client, service)
+            yield Finding(False, "services", text, summary="stopped", services=tuple(stopped))
+
+    def _check_work(self, service: str, working: Sequence[str]) -> Iterator[Finding]:
+        """Check that a service does its work. It can lag only behind the `working` services."""
+        if not self.settings.embedded:
+            for name in database.CHECKS:
+                arguments = (self.settings, service, name)
+                yield from self.run(
+                    f"{service} {name}", [f"{service} database"], database.finding, *arguments
+                )
+        yield from self._check(f"{service} live", [service], _check_live, self.client, service)
+        checks: dict[str, Callable[[Client, str], Iterator[Finding]]] = {
+            "events": partial(services.event_findings, sources=working),
+            "jobs": services.job_findings,
+            "routes": services.route_findings,
+        }
+        for name, function in checks.items():
+            yield from self.run(f"{service} {name}", whole(service), function, self.client, service)
 
     def _check_sign_in(self) -> Iterator[Finding]:
-        if "access" in self.running:
-            yield check("gateway", check_gateway, self.settings, self.running)
-            yield check("public address", check_address, self.client)
-            yield check("sign-in provider", check_provider, self.client)
+        client = self.client
+        access = whole("access")
+        yield from self._check("gateway", ["access"], check_gateway, self.settings, self.running)
+        yield from self._check("public address", access, check_address, client)
+        yield from self._check("sign-in provider", access, check_provider, client)
         # These two checks only give information, and the second reads the whole register.
-        if self.everything and "access" in self.running:
-            yield check("leadership", check_chair, self.client)
-        if self.everything and "membership" in self.running:
-            yield check("single sign-on matching", check_matching, self.client)
+        if self.everything:
+            yield from self._check("leadership", access, check_chair, client)
+            yield from self._check(
+                "single sign-on matching", whole("membership"), check_matching, client
+            )
 
 
 def _check_live(client: Client, service: str) -> str:

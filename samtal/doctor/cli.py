@@ -9,13 +9,14 @@ from infra.config import Config
 from infra.core.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
-from samtal.doctor.checks import DoctorRun
+from samtal.doctor.checks import DoctorRun, whole
 from samtal.doctor.finding import (
     WATCHER_JOBS,
     Finding,
     list_causes,
     list_needing_attention,
     list_rows,
+    list_skipped,
     state_of,
 )
 from services.access.pages.status import PARTS
@@ -24,7 +25,7 @@ POLL_SECONDS = 3
 
 
 @click.command("doctor")
-@click.option("--all", "everything", is_flag=True, help="Run and list every check.")
+@click.option("--all", "everything", is_flag=True, help="List every check, also those that pass.")
 @click.option(
     "--wait",
     type=click.IntRange(0),
@@ -56,27 +57,22 @@ def command(everything: bool, wait: int) -> None:
         if not causes:
             click.echo(_summarise(findings))
         notes = [finding for finding in findings if finding.remark == "note"]
-        for finding in list_needing_attention(findings) + notes:
+        for finding in list_needing_attention(findings) + notes + list_skipped(findings):
             finding.print(width=0)
-        _print_rows(doctor_run, findings)
+        if doctor_run.running:
+            _print_rows(findings)
     sys.exit(1 if causes else 0)
 
 
 def _examine(settings: Config, *, everything: bool) -> tuple[DoctorRun, list[Finding]]:
     doctor_run = DoctorRun(settings, everything=everything)
     findings = [*doctor_run.check_essentials(), *doctor_run.check_details()]
-    if doctor_run.essentials_work:
-        findings += _watcher_findings(doctor_run.client)
+    if doctor_run.running:
+        findings += doctor_run.run("watcher", whole("access"), _watcher_findings, doctor_run.client)
     return doctor_run, findings
 
 
-def _print_rows(doctor_run: DoctorRun, findings: list[Finding]) -> None:
-    """Print the table of services. During a failure, first check those that still run."""
-    if not doctor_run.essentials_work:
-        # Without their database, the services cannot say how they are.
-        if not doctor_run.running or state_of("database", findings) == "failing":
-            return
-        findings = [*findings, *doctor_run.check_during_failure()]
+def _print_rows(findings: list[Finding]) -> None:
     rows = list_rows(findings)
     click.echo()
     for row in rows:
@@ -97,11 +93,7 @@ def _is_healthy(settings: Config) -> bool:
 
 def _watcher_findings(client: Client) -> Iterator[Finding]:
     """Yield a failure if `samtal watch` is not running, and one for each of its failed jobs."""
-    try:
-        status = client.get_once("access", "/status")
-    except click.ClickException as error:
-        yield Finding(False, "watcher", error.message)
-        return
+    status = client.get_once("access", "/status")
     if status["watcher"] == "silent" and not client.settings.embedded:
         text = (
             f"has not reported lately, so problems may go unnoticed. Run: {start_command('watch')}"

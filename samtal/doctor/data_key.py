@@ -1,6 +1,5 @@
 """Checks that the data key decrypts the register."""
 
-import click
 from sqlalchemy import inspect
 
 from infra.config import Config
@@ -26,9 +25,6 @@ def finding(settings: Config) -> Finding:
             "key"
         )
         return Finding(False, NAME, text)
-    except click.ClickException:
-        # The database has a finding of its own.
-        return Finding(True, NAME, "not checked: the database of membership is not readable")
 
 
 def _check(settings: Config) -> str:

@@ -33,17 +33,11 @@ def findings(settings: Config) -> Iterator[Finding]:
     hosts = [str(urlsplit(uri).hostname) for uri in (settings.amqp_uri or "").split(";")]
     if len(hosts) > 1:
         yield check("broker nodes", _check_cluster, management, hosts)
-    yield from rejection_findings(settings)
-    yield check("broker users", check_users, management, Client(settings, ["access:settings"]))
-    yield from subscriber_findings(settings)
-
-
-def rejection_findings(settings: Config) -> Iterator[Finding]:
-    """Check what can make a running broker reject events. These checks need nothing else."""
-    management = ManagementApi(settings)
     yield check("broker disk", _check_disks, management)._replace(part="disk")
     yield check("broker memory", _check_memory, management)
     yield check("broker queues", check_overflow, management)
+    yield check("broker users", check_users, management, Client(settings, ["access:settings"]))
+    yield from subscriber_findings(settings)
 
 
 def check_overflow(management: ManagementApi) -> str:

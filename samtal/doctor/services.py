@@ -1,6 +1,6 @@
 """Checks that each service does its work: its lag, dead letters, jobs, routes and outages."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta
 
@@ -18,23 +18,13 @@ RECENT = timedelta(hours=1)
 MAX_DEAD_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
-SEE_OTHER_LINES = "If no other line names the cause, the option --all runs more checks."
+SEE_OTHER_LINES = "If no other line names the cause, read the service's log."
 JOB_PROBLEMS = {
     "retrying": "has just failed, and is retried: {error}. {advice}",
     "failing": "keeps failing, and is retried: {error}. {advice}",
     "skipping": "keeps skipping one or more records, and handles the rest: {error}. {advice}",
     "stalled": "has stopped running, because a run does not end. Restart {service}",
 }
-
-
-def findings(client: Client, service: str) -> Iterator[Finding]:
-    """Check a service that is running."""
-    checks = {"events": _event_findings, "jobs": _job_findings, "routes": _route_findings}
-    for name, function in checks.items():
-        try:
-            yield from function(client, service)
-        except click.ClickException as error:
-            yield Finding(False, f"{service} {name}", error.message, summary=f"{name} unknown")
 
 
 def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]:
@@ -55,13 +45,7 @@ def restart_findings(settings: Config, service: str) -> list[Finding]:
     """Return a failure if the service keeps restarting, whether or not it is running now."""
     if settings.embedded and not (settings.home / f"{service}.db").exists():
         return []
-    crashes = 0
-    # The checks of the database say why it cannot be read.
-    with (
-        suppress(click.ClickException),
-        open_database(settings, service) as database,
-        database.read_only() as session,
-    ):
+    with open_database(settings, service) as database, database.read_only() as session:
         crashes = count_crashes(session)
     text = (
         f"it keeps restarting, and has crashed {crashes} times in a row. Read its log. If that "
@@ -72,7 +56,7 @@ def restart_findings(settings: Config, service: str) -> list[Finding]:
     return [finding] if crashes else []
 
 
-def _job_findings(client: Client, service: str) -> Iterator[Finding]:
+def job_findings(client: Client, service: str) -> Iterator[Finding]:
     jobs = client.get_once(service, "/jobs")["jobs"]
     unwell = [job for job in jobs if job["state"] != "well"]
     if not unwell:
@@ -89,9 +73,13 @@ def _job_findings(client: Client, service: str) -> Iterator[Finding]:
         yield finding._replace(ok=True, remark="note") if state == "retrying" else finding
 
 
-def _route_findings(client: Client, service: str) -> Iterator[Finding]:
+def route_findings(client: Client, service: str) -> Iterator[Finding]:
     """Yield a failure for each route that fails now, and a task if it may have been repaired."""
-    for route in client.get_once(service, "/failing-routes")["routes"]:
+    report = client.get_once(service, "/failing-routes")
+    # During an upgrade, an older service may answer, which does not have the field.
+    for refused in report.get("connections", []):
+        yield _refusal_finding(service, refused)
+    for route in report["routes"]:
         name = f"{service} route {route['operation']}"
         summary = f"{route['operation']} is failing"
         details = f"{route['error']}. {_follow_advice(route['request_id'])}"
@@ -101,6 +89,16 @@ def _route_findings(client: Client, service: str) -> Iterator[Finding]:
             failed_at = datetime.fromisoformat(route["failed_at"]).astimezone(clock.TIME_ZONE)
             text = f"kept failing until {failed_at:%Y-%m-%d %H:%M}, and has not succeeded since"
             yield Finding(True, name, f"{text}: {details}", remark="to do", summary=summary)
+
+
+def _refusal_finding(service: str, refused: Json) -> Finding:
+    """Return a task, because another system's fault must not make Samtal count as unhealthy."""
+    name = f"connection {refused['name']}"
+    text = (
+        f"its last {refused['count']} writes were all refused, the latest with {refused['error']}. "
+        f"Tell the system's owner. {_follow_advice(refused['request_id'])}"
+    )
+    return Finding(True, f"{service} {name}", text, remark="to do", summary=f"{name} is refused")
 
 
 def _follow_advice(request_id: str) -> str:
@@ -128,10 +126,11 @@ def _lag_finding(service: str, sources: list[Json]) -> Finding:
     return Finding(not late, name, text, summary=f"lag {lag}")
 
 
-def _event_findings(client: Client, service: str) -> Iterator[Finding]:
+def event_findings(client: Client, service: str, sources: Collection[str]) -> Iterator[Finding]:
+    """Check the service's dead letters, and its lag behind `sources`."""
     report = client.get_once(service, "/freshness")
     recent = _count_recent_dead_letters(client, service) if report["dead_letters"] else 0
-    yield _lag_finding(service, report["sources"])
+    yield _lag_finding(service, [lag for lag in report["sources"] if lag["source"] in sources])
     stopped = report["exhausted"]
     text = "none"
     if report["dead_letters"]:

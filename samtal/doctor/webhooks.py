@@ -3,8 +3,6 @@
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-import click
-
 from infra.config import Config
 from infra.localisation import clock
 from samtal.client import Json
@@ -19,11 +17,8 @@ The fifth attempt comes after 36 minutes, so a receiver that is back by then cau
 
 
 def findings(settings: Config) -> Iterator[Finding]:
-    try:
-        connections = client(settings).get_once("access", "/connections")["items"]
-        webhooks = client(settings).get_once("access", "/webhooks")["items"]
-    except click.ClickException:
-        return  # The checks of access and its database name the cause.
+    connections = client(settings).get_once("access", "/connections")["items"]
+    webhooks = client(settings).get_once("access", "/webhooks")["items"]
     for name in (connection["name"] for connection in connections if connection["suspended_at"]):
         yield _suspension(f"connection {name}", f"samtal connection change {name} --new-secret")
     for webhook in webhooks:

@@ -27,41 +27,50 @@ MAX_UNSENT = 10
 
 
 class Notifier:
-    """Mails the operator when the set of failing checks has changed for two rounds in a row.
+    """Mails the operator when a problem has been there for two rounds in a row, or gone for two.
 
     For example, a check that fails at 12:00:00 and again at 12:00:15 causes one mail. If it had
-    passed at 12:00:15, there would have been none.
+    passed at 12:00:15, there would have been none. Each problem is counted by itself, so one that
+    comes and goes does not hold back the mail about another.
     """
 
     def __init__(self, settings: Config) -> None:
         self._settings = settings
-        self._reported_kinds: set[str] = set()
-        self._observed_kinds: set[str] = set()
+        self._reported: set[str] = set()
+        self._observed: dict[str, Finding] = {}
+        """The latest round's problems, by their `keys`."""
         self._unsent: deque[bytes] = deque()
 
     @property
     def has_unreported_change(self) -> bool:
         """Whether the failing checks differ from those last reported to the operator."""
-        return self._observed_kinds != self._reported_kinds
+        return self._observed.keys() != self._reported
 
-    def observe(self, problems: Sequence[Finding]) -> None:
-        """Note this round's problems, and queue a mail if they confirm an unreported change."""
+    def observe(self, problems: Sequence[Finding], notes: Sequence[Finding] = ()) -> None:
+        """Note this round's problems. If they confirm a change, queue a mail with the `notes`."""
+        earlier = self._observed
         # Do not queue a mail about the failure to send mail to the operator.
-        problems = [problem for problem in problems if problem.name != OPERATOR_MAIL]
-        previous_kinds = self._observed_kinds
-        self._observed_kinds = {problem.kind for problem in problems}
-        is_confirmed = self._observed_kinds == previous_kinds
-        if self.has_unreported_change and is_confirmed:
-            self._reported_kinds = self._observed_kinds
-            lines = [f"{problem.name}: {problem.text}" for problem in problems]
-            if problems:
-                log.warning("status_changed", problems=lines)
-            else:
-                log.info("status_changed", problems=lines)
-            if len(self._unsent) == MAX_UNSENT:
-                # Keep the first mails, and let the present state replace the latest.
-                self._unsent.pop()
-            self._unsent.append(self._compose(problems))
+        self._observed = {
+            key: problem
+            for problem in problems
+            for key in problem.keys
+            if problem.name != OPERATOR_MAIL
+        }
+        either = self._observed | {key: earlier[key] for key in earlier.keys() - self._observed}
+        confirmed = (earlier.keys() & self._observed) | (either.keys() & self._reported)
+        if confirmed == self._reported:
+            return
+        self._reported = confirmed
+        current = list(dict.fromkeys(either[key] for key in either if key in confirmed))
+        lines = [f"{problem.name}: {problem.text}" for problem in current]
+        if current:
+            log.warning("status_changed", problems=lines)
+        else:
+            log.info("status_changed", problems=lines)
+        if len(self._unsent) == MAX_UNSENT:
+            # Keep the first mails, and let the present state replace the latest.
+            self._unsent.pop()
+        self._unsent.append(self._compose(current, notes))
 
     def send_unsent(self) -> None:
         """Mail the queued alerts. On failure, raise ClickException and keep the unsent alerts."""
@@ -82,7 +91,7 @@ class Notifier:
                 raise click.ClickException(f"{outcome.reply}. Check SAMTAL_OPERATOR_EMAIL")
             self._unsent.popleft()
 
-    def _compose(self, problems: Sequence[Finding]) -> bytes:
+    def _compose(self, problems: Sequence[Finding], notes: Sequence[Finding]) -> bytes:
         mail = self._settings.mail
         site = self._settings.site
         # The subject names a failure by its part of the status page, such as "database". A finding
@@ -98,8 +107,8 @@ class Notifier:
         message["Message-ID"] = utils.make_msgid(domain=mail.sender.domain)
         message["Auto-Submitted"] = "auto-generated"
         paragraphs = [f"Samtal at {site} {state}."]
-        paragraphs += [f"{problem.name}: {problem.text}" for problem in problems]
         if problems:
+            paragraphs += [f"{finding.name}: {finding.text}" for finding in (*problems, *notes)]
             paragraphs.append("Check with: samtal doctor. You get another mail when this changes.")
         message.set_content("\n\n".join(paragraphs), cte="quoted-printable")
         return message.as_bytes()

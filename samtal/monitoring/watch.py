@@ -20,19 +20,21 @@ import click
 import structlog
 
 from infra import config
-from infra.config import Config
+from infra.config import SERVICES, Config
 from infra.observability import logging
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
-from samtal.doctor.checks import DoctorRun
+from samtal.doctor.checks import DATABASES, DoctorRun
 from samtal.doctor.finding import (
     NIGHTLY_BACKUP,
     OPERATOR_MAIL,
     RENEWAL,
     VERIFICATION,
     Finding,
+    describe_error,
     list_causes,
     list_needing_attention,
+    list_skipped,
     state_of,
 )
 from samtal.integrations.excess_access import remove_excess_access
@@ -106,7 +108,7 @@ class WatcherJob:
             self.failures = []
             self._retry_seconds = 0
         except Exception as error:
-            error_text = _describe_and_log(self._name, error)
+            error_text = describe_error(self._name, error)
             self.failures = [Finding(ok=False, name=self._name, text=error_text, part=self._part)]
             self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
             log.warning("watcher_job_failed", job=self._name, error=self.failures[0].text)
@@ -119,19 +121,16 @@ class DetailedChecks:
     def __init__(self) -> None:
         self.findings: list[Finding] = []
         self._due_at = time.monotonic()
+        self._failed_then: set[str] = set()
 
-    @property
-    def are_due(self) -> bool:
-        return time.monotonic() >= self._due_at
+    def are_due(self, failed: set[str]) -> bool:
+        """Whether it is time, or the essential checks that have `failed` are others than before."""
+        return time.monotonic() >= self._due_at or failed != self._failed_then
 
-    def run(self, doctor_run: DoctorRun) -> None:
+    def run(self, doctor_run: DoctorRun, failed: set[str]) -> None:
         self.findings = list(doctor_run.check_details())
         self._due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
-
-    def forget(self) -> None:
-        """Drop the findings, which an outage has made outdated, and make the checks due."""
-        self.findings = []
-        self._due_at = time.monotonic()
+        self._failed_then = failed
 
 
 class Watcher:
@@ -159,11 +158,11 @@ class Watcher:
         try:
             findings = self._examine()
         except Exception as error:
-            findings = [Finding(ok=False, name="watcher", text=_describe_and_log("watcher", error))]
+            findings = [Finding(ok=False, name="watcher", text=describe_error("watcher", error))]
         causes = list_causes(findings)
         is_starting = not self._has_worked and time.monotonic() < self._start_deadline
         if not is_starting:
-            self._notifier.observe(list_needing_attention(findings))
+            self._notifier.observe(list_needing_attention(findings), list_skipped(findings))
         self._mail.start_if_due()
         logging.DEDUPLICATOR.log_repeats()
         if any(cause.name == "database" for cause in causes):
@@ -178,25 +177,25 @@ class Watcher:
         doctor_run = DoctorRun(self._settings)
         findings = doctor_run.check_essentials()
         self._remove_excess_access(doctor_run, findings)
-        if doctor_run.essentials_work:
-            self._check_details_and_counters(doctor_run)
-            self._has_worked = True
-            findings += self._verification.failures
-        else:
-            self._details.forget()
-        findings += self._renew_certificate(findings)
-        findings += self._back_up(findings)
-        return findings + self._details.findings + self._mail.failures
-
-    def _check_details_and_counters(self, doctor_run: DoctorRun) -> None:
-        """Run the detailed checks if they are due, and start the job that verifies the counters."""
+        self._has_worked |= doctor_run.essentials_work
+        failed = {key for finding in findings if not finding.ok for key in finding.keys}
         # The notifier mails a change once it has seen it in two rounds. Reused findings would
         # confirm themselves, so run the checks again while a change is unreported.
-        if self._details.are_due or self._notifier.has_unreported_change:
-            self._details.run(doctor_run)
+        is_due = self._details.are_due(failed) or self._notifier.has_unreported_change
+        if is_due:
+            self._details.run(doctor_run, failed)
+        findings += self._verify(doctor_run, is_due=is_due)
+        findings += self._renew_certificate(findings)
+        findings += self._back_up(doctor_run)
+        return findings + self._details.findings + self._mail.failures
+
+    def _verify(self, doctor_run: DoctorRun, *, is_due: bool) -> list[Finding]:
+        """Start the job that verifies the counters if it can run, and return what to report."""
+        if skipped := doctor_run.skip(VERIFICATION, (*DATABASES, *SERVICES)):
+            return skipped
+        if is_due or self._verification.failures:  # A retry does not wait for the detailed checks.
             self._verification.start_if_due()
-        elif self._verification.failures:  # A retry does not wait for the detailed checks.
-            self._verification.start_if_due()
+        return self._verification.failures
 
     def _remove_excess_access(self, doctor_run: DoctorRun, findings: Sequence[Finding]) -> None:
         """Start the job that narrows broker users. If it fails, the check "broker users" does."""
@@ -212,20 +211,14 @@ class Watcher:
             return self._renewal.failures
         return []
 
-    def _back_up(self, findings: Sequence[Finding]) -> list[Finding]:
-        """Start a backup if it is due and the database works, and return the failures to report."""
-        if self._backup is None or state_of("database", findings) == "failing":
+    def _back_up(self, doctor_run: DoctorRun) -> list[Finding]:
+        """Start a backup if it is due and the databases can be read, and return what to report."""
+        if self._backup is None:
             return []
+        if skipped := doctor_run.skip(NIGHTLY_BACKUP, DATABASES):
+            return skipped
         self._backup.start_if_due()
         return self._backup.failures
-
-
-def _describe_and_log(job: str, error: Exception) -> str:
-    """Return an error's text for the operator. An unexpected error is also logged."""
-    if isinstance(error, click.ClickException):
-        return error.message
-    log.error("job_failed", job=job, exc_info=error)
-    return f"An error in Samtal ended it ({type(error).__name__}). Report it with the log"
 
 
 def _describe_part(part: Part, findings: Sequence[Finding], causes: Sequence[Finding]) -> Json:

@@ -7,18 +7,20 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, contextmanager
 from datetime import timedelta
+from itertools import combinations
 from pathlib import Path
 from uuid import uuid4
 
+import psycopg2
 import pytest
 import requests
 
 from infra import config
 from infra.config import SERVICES
 from infra.localisation import clock
-from samtal.doctor import machine
+from samtal.doctor import database, machine
 from samtal.monitoring import watch
 from tests.access.client import ok
 from tests.access.webhooks.sample_site import Site, site
@@ -81,6 +83,7 @@ def party(tmp_path: Path, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch) -> 
         monkeypatch.setattr(watch, "DETAILS_INTERVAL_SECONDS", 0)
         # The tests run on a shifted clock, which PostgreSQL does not share.
         monkeypatch.setattr(machine, "MAX_CLOCK_DIFFERENCE", timedelta.max)
+        monkeypatch.setattr(database, "MAX_LOCK_SECONDS", 0)
         yield platform
 
 
@@ -197,3 +200,80 @@ def test_engineer_goes_on_call(party: Platform, smtp: SmtpServer, site: Site) ->
     }
     ok(system.call("POST", "campaign", f"/conversations/{at_neighbour}/correct", correction))
     eventually(lambda: conversations_in_sheet() == "17", "the spreadsheet has the twelve")
+
+
+@contextmanager
+def locked_table(party, _smtp):
+    with closing(psycopg2.connect(party.database.url("training"))) as holder:
+        holder.cursor().execute("LOCK TABLE course IN SHARE MODE")
+        yield "training database writes"
+
+
+@contextmanager
+def failing_route(party, _smtp):
+    system = System(party.running, "real")
+    fault = "ALTER TABLE conversation ADD CONSTRAINT small CHECK (count < 10) NOT VALID"
+    party.database.execute(fault, database="campaign")
+    for _ in range(2):
+        report(system, "1280", 20)
+    yield "campaign route POST /conversations"
+    party.database.execute("ALTER TABLE conversation DROP CONSTRAINT small", database="campaign")
+    report(system, "1280", 20)
+
+
+@contextmanager
+def closed_database(party, _smtp):
+    party.database.execute("ALTER DATABASE membership ALLOW_CONNECTIONS false")
+    yield "membership database"
+    party.database.execute("ALTER DATABASE membership ALLOW_CONNECTIONS true")
+
+
+@contextmanager
+def stopped_relay(_party, smtp):
+    smtp.stop()
+    yield "mail server"
+    smtp.start()
+
+
+@contextmanager
+def unreachable(party, variable, value, name):
+    """Give the doctor a closed port, so that the services need no time to recover."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv(variable, value)
+        patch.setitem(party.running["access"].env, variable, value)
+        yield name
+
+
+def unreachable_broker(party, _smtp):
+    return unreachable(party, "SAMTAL_AMQP_URI", "amqp://guest:guest@127.0.0.1:1/", "broker")
+
+
+def unreachable_service(party, _smtp):
+    return unreachable(party, "SAMTAL_METRICS_ADDRESS", "127.0.0.1:1", "services")
+
+
+@pytest.mark.story(34)
+def test_operator_is_mailed_about_faults_that_come_together(party, smtp):
+    with (
+        locked_table(party, smtp) as lock,
+        failing_route(party, smtp) as route,
+        unreachable_service(party, smtp),
+        pytest.MonkeyPatch.context() as patch,
+    ):
+        patch.setattr(watch, "START_SECONDS", 0)
+        text = next_mail(watch.Watcher(config.load(), None), smtp).text
+
+    assert f"{lock}: work is blocked by a lock" in text
+    assert f"{route}: keeps failing" in text
+    assert "services: stopped, or still starting: metrics." in text
+    assert "not checked: without metrics: ready, " in text
+
+
+@pytest.mark.extended
+def test_doctor_names_both_faults_of_every_pair(party, smtp):
+    faults = [locked_table, failing_route, closed_database, stopped_relay]
+    for first, second in combinations([*faults, unreachable_broker, unreachable_service], 2):
+        with first(party, smtp) as one, second(party, smtp) as other:
+            output = operate(party.running["access"], "doctor", ok=False).stdout
+        causes = output.partition("\n\n")[0]
+        assert {one, other} <= set(re.findall("^not ok  (.+?)  ", causes, re.MULTILINE)), output

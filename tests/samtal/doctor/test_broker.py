@@ -12,7 +12,6 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from samtal.broker import definitions_json, rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
-from samtal.doctor import services
 from samtal.doctor.broker import connection_finding
 from samtal.doctor.finding import NAME_WIDTH
 from tests.samtal import in_process
@@ -161,8 +160,9 @@ def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> N
         [after] = lines(migrated, uri)
     assert "never run here. Run: samtal migrate && samtal run" in before
     assert "never run here. Run: samtal run" in after
-    [stopped] = lines(migrated, site.uri)
+    [stopped, skipped] = lines(migrated, site.uri)
     assert "stopped, or still starting: membership, campaign" in stopped
+    assert skipped.startswith("note    not checked  without ")
 
 
 def test_missing_gateway_is_reported(site: Site) -> None:
@@ -252,13 +252,9 @@ def test_queue_that_refuses_events_is_reported(site: Site, channel: BlockingChan
     site.says("broker queues", ok=True)
 
 
-def test_other_fault_does_not_hide_the_queue_that_rejects_events(site, channel, monkeypatch):
+def test_other_fault_does_not_hide_the_queue_that_rejects_events(site, channel):
     channel.queue_declare("forgotten", durable=True, arguments={"x-overflow": "reject-publish"})
     channel.queue_bind("forgotten", "campaign.events", "area_assigned")
-    outage = {"down": "publishing", "seconds": 40, "error": "", "remedy": "", "is_lasting": True}
-    client = Mock(get_once=lambda *_: {"outages": [outage]})
-    outages = list(services.outage_findings(client, ["campaign"]))
-    monkeypatch.setattr(services, "outage_findings", lambda *_: outages)
     env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
 
     output = in_process.samtal(["doctor"], site.home, env, ok=False).stdout
@@ -297,7 +293,7 @@ def test_misconfigured_queues_and_exchanges_are_reported(
 
 
 @pytest.mark.parametrize("host", ["nowhere.invalid", "127.0.0.1:1"])
-def test_stopped_server_of_compose_gets_one_line(site: Site, host: str) -> None:
+def test_stopped_server_of_compose_is_the_only_cause(site: Site, host: str) -> None:
     def says(**env: str) -> list[str]:
         closed = dict.fromkeys(site.addresses, "127.0.0.1:1")
         env = closed | site.env | env | {"SAMTAL_INSTALLATION": "compose"}
@@ -306,6 +302,10 @@ def test_stopped_server_of_compose_gets_one_line(site: Site, host: str) -> None:
     database = {"SAMTAL_DATABASE_URL": f"postgresql://samtal@{host}/{{service}}"}
     broker = {"SAMTAL_AMQP_URI": f"amqp://{host}/"}
     start = "Run: scripts/compose up --detach"
-    assert says(**database) == [f"not ok  database  PostgreSQL is not running. {start} postgres"]
+    # Earlier tests have left faults in the site's own virtual host.
+    with virtual_host(site.broker, "faultless") as uri:
+        [cause, skipped] = says(**database, SAMTAL_AMQP_URI=uri)
+    assert cause == f"not ok  database  PostgreSQL is not running. {start} postgres"
+    assert skipped.startswith("note    not checked  without the database: ")
     assert says(**broker)[0] == f"not ok  broker  RabbitMQ is not running. {start} rabbitmq"
     assert says(**database, **broker) == [f"not ok  services  Samtal is stopped. {start}"]

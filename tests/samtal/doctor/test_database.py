@@ -24,6 +24,7 @@ from tests.support.process import ServiceProcess, eventually
 pytestmark = pytest.mark.extended
 
 NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
+WRITES = "metrics database writes"
 
 
 class Site(NamedTuple):
@@ -78,12 +79,11 @@ def test_healthy_database_is_reported_ok(site: Site, monkeypatch: pytest.MonkeyP
         ("postgresql://samtal@127.0.0.1:{port}/missing_{service}", "Create it: CREATE DATABASE"),
         ("postgresql://samtal@nowhere.invalid:{port}/{service}", "The host name does not exist"),
         ("postgresql://samtal@127.0.0.1:1/{service}", "The port is closed"),
-        ("postgresql://onlooker@127.0.0.1:{port}/aches_{service}", "Make it the owner"),
     ],
 )
 @pytest.mark.slow
 def test_database_connection_error_is_reported_with_advice(site: Site, url: str, said: str) -> None:
-    line = site.says("metrics database", url.replace("{port}", str(site.server.port)))
+    line = site.says("database", url.replace("{port}", str(site.server.port)))
     assert line.startswith("not ok")
     assert said in line
     assert "wrong@" not in line
@@ -92,8 +92,9 @@ def test_database_connection_error_is_reported_with_advice(site: Site, url: str,
 @pytest.mark.slow
 def test_read_only_database_user_is_reported(site: Site) -> None:
     grant = "GRANT SELECT ON ALL TABLES IN SCHEMA public TO onlooker"
-    site.server.execute(grant, database="aches_training")
     url = f"postgresql://onlooker@127.0.0.1:{site.server.port}/aches_{{service}}"
+    assert re.match("not ok .*Make it the owner", site.says("training database", url))
+    site.server.execute(grant, database="aches_training")
     assert "may not write to outbox. Make it the owner" in site.says(
         "training database access", url
     )
@@ -102,13 +103,15 @@ def test_read_only_database_user_is_reported(site: Site) -> None:
 @pytest.mark.slow
 def test_read_only_database_is_named(site: Site) -> None:
     url = site.server.url("aches_{service}") + "?options=-cdefault_transaction_read_only%3Don"
-    assert re.match("not ok .*it is read-only", site.says("metrics database", url))
+    assert re.match("not ok .*it is read-only", site.says(WRITES, url))
 
 
 @pytest.mark.slow
 def test_blocking_session_is_named(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("samtal.doctor.database.MAX_LOCK_SECONDS", 0)
     # An ordinary user sees less of other users' sessions than a superuser does.
+    grant = "GRANT SELECT ON ALL TABLES IN SCHEMA public TO onlooker"
+    site.server.execute(grant, database="aches_metrics")
     url = f"postgresql://onlooker@127.0.0.1:{site.server.port}/aches_{{service}}"
     with (
         ThreadPoolExecutor() as pool,
@@ -116,12 +119,12 @@ def test_blocking_session_is_named(site: Site, monkeypatch: pytest.MonkeyPatch) 
     ):
         named = f"a lock of session {holder.get_backend_pid()} (user samtal, program unknown)."
         holder.cursor().execute("LOCK TABLE processed_events")
-        assert named in site.says("metrics database", url)
+        assert named in site.says(WRITES, url)
         holder.rollback()
         lock_row = "SELECT 1 FROM feed_head FOR UPDATE"
         holder.cursor().execute(lock_row)
         pool.submit(site.server.execute, lock_row, database="aches_metrics")
-        eventually(lambda: named in site.says("metrics database", url), "the row's lock is named")
+        eventually(lambda: named in site.says(WRITES, url), "the row's lock is named")
 
 
 @pytest.mark.slow

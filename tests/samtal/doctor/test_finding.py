@@ -17,6 +17,26 @@ def test_consequences_and_repeats_are_left_out() -> None:
     ]
 
 
+STOPPED = Finding(False, "services", "stopped: campaign", services=("campaign",))
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_named"),
+    [
+        (STOPPED, "mail campaign feed outage", False),
+        (STOPPED, "mail training feed outage", True),
+        (STOPPED, "campaign publishing", False),
+        (STOPPED, "training publishing", True),
+        (Finding(False, "mail database writes", "locked"), "mail database outage", False),
+        (Finding(False, "mail database writes", "locked"), "access database outage", True),
+        (Finding(False, "mail database writes", "locked"), "access database writes", True),
+    ],
+)
+def test_fault_explains_only_what_follows_from_it(first, second, is_named):
+    other = Finding(False, second, "another text")
+    assert list_causes([first, other]) == ([first, other] if is_named else [first])
+
+
 def test_full_disk_is_not_blamed_on_the_broker() -> None:
     findings = [Finding(False, name, "bad") for name in ("broker disk", "disk", "mail publishing")]
     assert [cause.name for cause in list_causes(findings)] == ["disk"]

@@ -22,7 +22,11 @@ def examine(seconds: float | None, state: str = "well", *routes: object) -> list
         "/failing-routes": {"routes": routes},
     }
     client: Any = SimpleNamespace(get_once=lambda _service, path: answers[path])
-    return list(services.findings(client, "access"))
+    return [
+        *services.event_findings(client, "access", ["membership"]),
+        *services.job_findings(client, "access"),
+        *services.route_findings(client, "access"),
+    ]
 
 
 @pytest.mark.parametrize(
@@ -85,8 +89,8 @@ def test_route_that_may_have_been_repaired_is_a_task() -> None:
         ("database", "database"),
         ("broker", "broker"),
         ("publishing", "broker memory"),
-        ("campaign feed", "services"),
-        ("membership", "services"),
+        ("campaign feed", "campaign restarts"),
+        ("membership", "membership database"),
         ("mail server", "mail server"),
         ("bounce mailbox", "mail bounces"),
     ],
@@ -104,9 +108,8 @@ def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> 
     [cause] = list_causes(findings)
     assert "No space left" in cause.text
     assert "samtal doctor" not in cause.text
-    assert [finding.name for finding in list_causes([*findings, Finding(False, check, "")])] == [
-        check
-    ]
+    failure = Finding(False, check, "")
+    assert list_causes([*findings, failure]) == [failure]
     outage["is_lasting"] = False
     [brief] = services.outage_findings(client, ["mail"])
     assert brief.ok is True

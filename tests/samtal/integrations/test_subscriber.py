@@ -26,6 +26,7 @@ from samtal.backup import subscribers as backup
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
+from samtal.doctor.finding import Finding
 from samtal.doctor.subscribers import subscriber_findings
 from samtal.integrations import connection as connections
 from samtal.integrations.excess_access import remove_excess_access
@@ -383,6 +384,7 @@ def test_watcher_removes_the_user_of_a_system_that_was_revoked_over_the_api(
     assert real.call("DELETE", "access", "/connections/sparrow").ok
     # The doctor's checks would need the databases. Access answers, whatever else is down.
     doctor_run = Mock(running=["access"], essentials_work=False, check_essentials=list)
+    doctor_run.configure_mock(check_details=list, skip=lambda name, _: [Finding(True, name, "")])
     monkeypatch.setattr(watch, "DoctorRun", Mock(return_value=doctor_run))
     watcher = watch.Watcher(operator.load_settings(), None)
     monkeypatch.setattr(watcher, "_client", Mock())

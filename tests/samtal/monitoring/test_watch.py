@@ -185,6 +185,7 @@ def test_doctor_and_watcher_agree_on_what_needs_attention(
     note = Finding(True, COPY, "none is recorded", remark="note")
     monkeypatch.setattr(watch, "START_SECONDS", 0)
     monkeypatch.setattr(DoctorRun, "check_essentials", lambda _: [task, note])
+    monkeypatch.setattr(DoctorRun, "check_details", lambda _: [])
 
     run_until(Watcher(settings, None), lambda: subjects(smtp), "the operator is told")
     result = CliRunner().invoke(doctor.command)

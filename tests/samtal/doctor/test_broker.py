@@ -1,6 +1,7 @@
 """Tests that `samtal doctor` detects broker problems."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 from unittest.mock import Mock
 from urllib.parse import urlsplit
@@ -12,6 +13,7 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from samtal.broker import definitions_json, rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
+from samtal.doctor import machine
 from samtal.doctor.broker import connection_finding
 from samtal.doctor.finding import NAME_WIDTH
 from tests.samtal import in_process
@@ -145,7 +147,7 @@ def test_memory_alarm_is_labelled_as_memory(site: Site) -> None:
     site.says("broker memory", ok=True)
 
 
-def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> None:
+def test_unused_servers_get_one_line(site, databases, monkeypatch):
     databases.create_databases([f"unused_{service}" for service in SERVICES])
     migrated = clone_all_databases(databases, "unstarted")
     empty = migrated | {"SAMTAL_DATABASE_URL": databases.url("unused_{service}")}
@@ -160,6 +162,8 @@ def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> N
         [after] = lines(migrated, uri)
     assert "never run here. Run: samtal migrate && samtal run" in before
     assert "never run here. Run: samtal run" in after
+    # The tests run on a shifted clock, which PostgreSQL does not share.
+    monkeypatch.setattr(machine, "MAX_CLOCK_DIFFERENCE", timedelta.max)
     [stopped, skipped] = lines(migrated, site.uri)
     assert "stopped, or still starting: membership, campaign" in stopped
     assert skipped.startswith("note    not checked  without ")
@@ -304,8 +308,8 @@ def test_stopped_server_of_compose_is_the_only_cause(site: Site, host: str) -> N
     start = "Run: scripts/compose up --detach"
     # Earlier tests have left faults in the site's own virtual host.
     with virtual_host(site.broker, "faultless") as uri:
-        [cause, skipped] = says(**database, SAMTAL_AMQP_URI=uri)
+        [cause, *notes] = says(**database, SAMTAL_AMQP_URI=uri)
     assert cause == f"not ok  database  PostgreSQL is not running. {start} postgres"
-    assert skipped.startswith("note    not checked  without the database: ")
+    assert [note.split("  ")[2] for note in notes] == ["off-site copy", "not checked"]
     assert says(**broker)[0] == f"not ok  broker  RabbitMQ is not running. {start} rabbitmq"
     assert says(**database, **broker) == [f"not ok  services  Samtal is stopped. {start}"]

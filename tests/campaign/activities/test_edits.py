@@ -12,7 +12,7 @@ from infra.core.errors import Conflict
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.localisation import clock
 from services.campaign.activities.announcements import grouped_announcements
-from services.campaign.activities.edits.models import LIFETIME, delete_expired_edits
+from services.campaign.activities.edits.models import LIFETIME, MAX_EDITS, delete_expired_edits
 from services.campaign.activities.edits.schemas import SeriesCancelRequest, SeriesChange
 from services.campaign.activities.edits.undo import undo_edit
 from services.campaign.activities.edits.use_cases import make_edit
@@ -209,3 +209,23 @@ def test_restored_dates_are_announced_apart_from_moved_ones(
     events = published_data(session, "activity_moved")
     assert [event.get("restored") for event in events] == [None, True]
     assert [event.get("activity_ids") for event in events] == [None, None]
+
+
+def test_only_the_latest_edits_of_a_series_can_be_undone(
+    session: Session, dates: list[Activity]
+) -> None:
+    ids = [change(session, dates[0], place=f"Sal {number}") for number in range(MAX_EDITS + 1)]
+
+    assert undo(session, dates[0], ids[1]) == [(day, "place") for day in (2, 9, 16, 23)]
+    with pytest.raises(Conflict, match="no longer be undone"):
+        undo(session, dates[0], ids[0])
+
+
+def test_corrected_form_becomes_too_old_as_a_whole(session: Session, dates: list[Activity]) -> None:
+    edit_id = change(session, dates[0], title="Ny")
+    change(session, dates[0], edit_id=edit_id, title="Nyare")
+    for number in range(MAX_EDITS - 1):
+        change(session, dates[0], place=f"Sal {number}")
+
+    with pytest.raises(Conflict, match="no longer be undone"):
+        undo(session, dates[0], edit_id)

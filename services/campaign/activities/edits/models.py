@@ -1,7 +1,8 @@
 """The table of recent edits, which are kept only so that they can be undone."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
+from itertools import takewhile
 from typing import Any
 from uuid import UUID
 
@@ -13,6 +14,8 @@ from infra.localisation import clock
 from services.campaign.activities.models import Activity
 
 LIFETIME = timedelta(days=1)
+MAX_EDITS = 20
+"""How many of a series' latest edits are kept. An undo replays all the later ones."""
 
 
 class ActivityEdit(Base):
@@ -44,6 +47,16 @@ def edits_of_series(session: Session, activity: Activity) -> list[ActivityEdit]:
     """Return the edits of a locked series, oldest first."""
     query = select(ActivityEdit).filter_by(series_id=activity.series_id or activity.id)
     return list(session.scalars(query.order_by(ActivityEdit.number)))
+
+
+def store_edit(session: Session, edit: ActivityEdit, earlier: Sequence[ActivityEdit]) -> None:
+    """Add an edit to the `earlier` ones of its series, and delete the oldest beyond MAX_EDITS."""
+    oldest = earlier[: 1 - MAX_EDITS]
+    # Requests with the same id are undone together, so none of them may remain alone.
+    oldest_ids = {old.edit_id for old in oldest}
+    for old in takewhile(lambda stored: stored.edit_id in oldest_ids, earlier):
+        session.delete(old)
+    session.add(edit)
 
 
 def delete_edits(session: Session, series_ids: Collection[UUID]) -> None:

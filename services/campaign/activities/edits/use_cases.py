@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes, load, provided_fields
-from services.campaign.activities.edits.models import ActivityEdit, edits_of_series
+from services.campaign.activities.edits.models import ActivityEdit, edits_of_series, store_edit
 from services.campaign.activities.edits.schemas import (
     EditResult,
     SeriesCancelRequest,
@@ -64,7 +64,7 @@ def make_edit(
         leader_ids=sorted(leader_ids - {None}),
         result=as_json(vars(result)),
     )
-    session.add(edit)
+    store_edit(session, edit, edits)
     return result
 
 

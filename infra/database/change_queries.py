@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.change_log import ChangeEntry
 from infra.database.job_records import take_batch
-from infra.database.paging import page
+from infra.database.paging import merge_pages, page
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.validation.fields import QueryBool, Text
@@ -64,9 +64,17 @@ class Changes:
 
 
 def list_changes(session: Session, where: ColumnElement[bool], query: ChangeLogQuery) -> Changes:
-    routine_values = {False, True} if query.routine else {False}
-    statement = select(ChangeEntry).where(where, ChangeEntry.is_routine.in_(routine_values))
-    found = page(session, statement, CHANGE_ORDER, query)
+    # The indexes are sorted by time within each kind, so one query for both would sort them all.
+    pages = [
+        page(
+            session,
+            select(ChangeEntry).filter_by(is_routine=kind).where(where),
+            CHANGE_ORDER,
+            query,
+        )
+        for kind in {False, query.routine}
+    ]
+    found = merge_pages(pages, CHANGE_ORDER, query)
     return Changes(items=[from_attributes(Change, entry) for entry in found.items], next=found.next)
 
 

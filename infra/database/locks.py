@@ -2,10 +2,13 @@
 
 from enum import Enum, unique
 
-from sqlalchemy import func, select
+from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra.database.engine import ONLY_WRITER
+
+TAKE_EXCLUSIVE = text("SELECT pg_advisory_xact_lock(:number)")
+TAKE_SHARED = text("SELECT pg_advisory_xact_lock_shared(:number)")
 
 
 @unique
@@ -17,6 +20,7 @@ class AdvisoryLock(Enum):
     """
 
     # All services
+    EVENT_HANDLING = 20270110
     MIGRATIONS = 20210321
     TOKEN_REVOCATIONS = 20261363
     # Access
@@ -71,5 +75,4 @@ def advisory_lock_by_hash(session: Session, digest: bytes) -> None:
 
 def _take_lock(session: Session, number: int, *, shared: bool) -> None:
     if session.get_bind().dialect.name == "postgresql" and not session.info.get(ONLY_WRITER):
-        lock = func.pg_advisory_xact_lock_shared if shared else func.pg_advisory_xact_lock
-        session.execute(select(lock(number)))
+        session.execute(TAKE_SHARED if shared else TAKE_EXCLUSIVE, {"number": number})

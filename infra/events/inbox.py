@@ -15,7 +15,7 @@ from typing import Any, cast
 from sqlalchemy import BigInteger, LargeBinary, String, Table, bindparam, select, text, tuple_
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, insert_ignore, upsert_all
+from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore, upsert_all
 from infra.events.event import Event
 from infra.events.feed import END_OF_FEED
 from infra.events.feed_table import Entry
@@ -73,6 +73,15 @@ LOCK_BLOCKS = (
 )
 
 
+def wait_for_turn(session: Session) -> None:
+    """Wait until no other replica handles events, and keep the others waiting until the commit.
+
+    Replicas thus cannot deadlock, whether on the markers or on their handlers' rows. They lose
+    little by taking turns, because batches from the same source share a row of markers anyway.
+    """
+    advisory_lock(session, AdvisoryLock.EVENT_HANDLING)
+
+
 def mark_processed(
     session: Session, subscription: str, events: Iterable[Event[Any]]
 ) -> list[Event[Any]]:
@@ -80,6 +89,7 @@ def mark_processed(
 
     The marks stay locked until the commit, so only one replica sees an event as new.
     """
+    wait_for_turn(session)
     # Each marker is (event, its row's key, the index of its byte, the mask of its bit).
     markers = [(event, *_locate_bit(event.source, event.epoch, event.position)) for event in events]
     keys = {key for _, key, _, _ in markers}
@@ -229,13 +239,12 @@ def _lock_stored_blocks(
     blocks: dict[BlockKey, bytearray] = {}
     for (source, epoch), numbers in sorted(by_feed.items()):
         feed = {"subscription": subscription, "source": source, "epoch": epoch}
-        for row in session.execute(LOCK_BLOCKS, {**feed, "numbers": numbers}):
+        for row in session.connection().execute(LOCK_BLOCKS, {**feed, "numbers": numbers}):
             blocks[source, epoch, row.block] = bytearray(row.bits)
     return blocks
 
 
-def _row(subscription: str, key: BlockKey, bits: bytes | bytearray) -> ProcessedEvents:
+def _row(subscription: str, key: BlockKey, bits: bytes | bytearray) -> dict[str, object]:
     source, epoch, block = key
-    return ProcessedEvents(
-        subscription=subscription, source=source, epoch=epoch, block=block, bits=bytes(bits)
-    )
+    feed = {"subscription": subscription, "source": source, "epoch": epoch}
+    return {**feed, "block": block, "bits": bytes(bits)}

@@ -1,8 +1,11 @@
 """Handles a service's incoming events in batches, with exactly-once effects.
 
-Each batch is one transaction, which includes both deduplication and the handlers' writes. A failed
-batch is bisected to find the failing event, which becomes a dead letter. Database outages propagate
-to the consumer, which retries the same messages.
+Each handler gets its part of a batch in one transaction, which includes both deduplication and the
+handler's writes. A failed part is bisected to find the failing event, which becomes a dead letter.
+Database outages propagate to the consumer, which retries the same messages.
+
+Handlers do not share a transaction, because that would break the order of their locks: the second
+would lock a member while the first still holds a course session, and deadlock with an enrolment.
 
 The consumer decodes each message with `Subscription.read`, and passes the batch to
 `Subscription.handle`. Within a batch, events are grouped by type, so a member's `joined`, `left`,
@@ -72,6 +75,8 @@ class Subscription:
     database: Database
     handlers: dict[str, Handler] = field(default_factory=dict)
     batch_size: int = BATCH_SIZE
+    handlers_share_commit: bool = False
+    """Whether a whole batch is one transaction. See `Service.handlers_share_commit`."""
     received_at: float = 0.0
     """When this process last handled a batch, according to `time.monotonic()`."""
 
@@ -139,7 +144,10 @@ class Subscription:
                 self._store_dead_letter(message.body, message.error, message.error.event_type)
             else:
                 events.append(message)
-        return self._handle_or_split(events) if events else []
+        if self.handlers_share_commit:
+            return self._handle_or_split(events) if events else []
+        parts = self._by_handle(_by_type(events)).values()
+        return [event for part in parts for event in self._handle_or_split(part)]
 
     def retry(self, dead_letter_ids: Sequence[UUID] | None = None) -> int:
         """Retry those of the dead letters that are due, and return how many ids were considered.
@@ -190,16 +198,16 @@ class Subscription:
     def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
         """Mark the events as processed, then handle and return those that are not duplicates."""
         new = inbox.mark_processed(session, self.name, events)
-        # Group by type first, which is faster than hashing a handler for each event.
-        by_type: ByType = {}
-        for event in new:
-            by_type.setdefault(event.type, []).append(event)
+        by_type = _by_type(new)
+        for handle, group in self._by_handle(by_type).items():
+            handle(session, group)
+        return by_type
+
+    def _by_handle(self, by_type: ByType) -> dict[Handle, list[Event[Any]]]:
         by_handle: dict[Handle, list[Event[Any]]] = {}
         for event_type, events_of_type in by_type.items():
             by_handle.setdefault(self.handlers[event_type].handle, []).extend(events_of_type)
-        for handle, group in by_handle.items():
-            handle(session, group)
-        return by_type
+        return by_handle
 
     def _store_dead_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
         valid_type = dead_letters.valid_type(event_type)
@@ -249,6 +257,14 @@ class Subscription:
                 return
             dead_letters.record_failure(dead_letter, error)
         handling_log.record_failed_retry(dead_letter, error)
+
+
+def _by_type(events: list[Event[Any]]) -> ByType:
+    """Group events by type, which is faster than hashing a handler for each event."""
+    by_type: ByType = {}
+    for event in events:
+        by_type.setdefault(event.type, []).append(event)
+    return by_type
 
 
 def _is_other_type(claimed_type: str, sent_as: str | None) -> bool:

@@ -72,6 +72,7 @@ OVERRIDABLE = (
     "check_settings",
     "find_page",
     "find_units_of_people",
+    "handlers_share_commit",
     "hosts_others",
     "invalidate_caches",
     "no_erasure_reason",
@@ -127,6 +128,12 @@ class Service(DeadLetters, UnitAccess):
 
     batch_size: ClassVar[int] = BATCH_SIZE
     """The number of events handled per transaction. A larger batch delays HTTP requests longer."""
+
+    handlers_share_commit: ClassVar[bool] = False
+    """Whether all handlers of a batch run in one transaction, which saves commits.
+
+    This can deadlock, unless no request or job locks the rows that the handlers lock.
+    """
 
     no_erasure_reason: ClassVar[str | None] = None
     """Why the service need not handle `member_erased`. Without a reason, it must."""

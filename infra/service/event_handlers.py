@@ -59,7 +59,11 @@ class SubscriptionRunner(SharedExtension):
         # nameko sets up extensions in no fixed order, so handlers may still be added after this.
         # The subscription sees them too, because it keeps this dict and not a copy.
         self.subscription = Subscription(
-            service_cls.name, database, self._handlers_by_event_type, service_cls.batch_size
+            service_cls.name,
+            database,
+            self._handlers_by_event_type,
+            service_cls.batch_size,
+            service_cls.handlers_share_commit,
         )
 
     def start(self) -> None:

@@ -32,3 +32,5 @@ class MetricsService(
 
     name = "metrics"
     core_operation = "get_goals"
+    # Only the handlers write the counters, and replicas take turns at running them.
+    handlers_share_commit = True

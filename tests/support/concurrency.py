@@ -1,11 +1,12 @@
 """Helpers for testing two concurrent transactions on PostgreSQL."""
 
+import re
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any
 
-from sqlalchemy import text
+from sqlalchemy import event, text
 from sqlalchemy.orm import Session
 
 from infra.database import Database
@@ -47,3 +48,31 @@ def run_overlapping(
             assert not later.done()
         later.exception(timeout=90)
     return later
+
+
+def run_interrupted(
+    database: Database, work: Callable[[], object], other: Callable[[], object], *, after: str
+) -> None:
+    """Pause `work` after a statement, and run `other` until it waits for a lock or is done.
+
+    `after` is a regular expression for that statement. Raises the error of either function, such as
+    a deadlock.
+    """
+    thread = threading.current_thread()
+    started: list[Future[object]] = []
+
+    def interrupt(statement: str, **_: object) -> None:
+        is_first = threading.current_thread() is thread and not started
+        if is_first and re.search(after, statement, re.DOTALL):
+            started.append(pool.submit(other))
+            eventually(lambda: started[0].done() or is_waiting_for_lock(database), "the other runs")
+
+    with ThreadPoolExecutor(1) as pool:
+        event.listen(database.engine, "after_cursor_execute", interrupt, named=True)
+        try:
+            work()
+            (interruption,) = started
+            interruption.result(timeout=90)
+        finally:
+            pool.shutdown()
+            event.remove(database.engine, "after_cursor_execute", interrupt)

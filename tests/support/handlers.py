@@ -15,7 +15,9 @@ def subscription_of(service: Any, database: Database) -> Subscription:
     """
     faults = find_events_handled_twice(type(service))
     assert not faults, " ".join(faults)
-    subscription = Subscription(service.name, database)
+    subscription = Subscription(
+        service.name, database, handlers_share_commit=service.handlers_share_commit
+    )
     for handler in of_class(type(service)):
         subscription.add(
             Handler(handler.event_type, handler.data_class, getattr(service, handler.method))

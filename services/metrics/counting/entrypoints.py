@@ -20,6 +20,7 @@ from infra.domain.organisation import units
 from infra.domain.organisation.held_roles import EndedData, RoleData, TermData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData, UnitMergeData, VersionCache
+from infra.events import inbox
 from infra.events.event import Event
 from infra.service import Service, event_handler
 from services.metrics.counting import figure_rules, goal_rules, schemas
@@ -94,6 +95,7 @@ class CountingEntrypoints(Service):
         Somebody may have edited its commitments, or its deadline for leader education.
         """
         with database.transaction() as session:
+            inbox.wait_for_turn(session)  # Another replica may be counting.
             history = VersionCache(load_history).get(session, lock=True)
             corrections = [*recount_commitments(session), *recount_leaders(session)]
             add_increments(session, history, corrections)

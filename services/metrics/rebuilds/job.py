@@ -14,7 +14,7 @@ marks them as handled, so the live service skips 504 to 510 when they are delive
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from uuid import UUID
 
 from sqlalchemy import select
@@ -84,8 +84,8 @@ class RebuildJob:
             losses_at_start = losses.unacknowledged(session)
         self._replay.open_feeds()
         with shadow_database(self._live_database, self._id.hex) as shadow:
-            shadow_subscription = Subscription(
-                f"{live.name}.rebuild", shadow.database, live.handlers
+            shadow_subscription = replace(
+                live, name=f"{live.name}.rebuild", database=shadow.database
             )
             self._replay.run_until_nearly_current(shadow_subscription, self._save_progress)
             self._swap(shadow, shadow_subscription, epochs_at_start, losses_at_start)

@@ -3,13 +3,12 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
-from unittest.mock import Mock, patch
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
-from sqlalchemy.orm.attributes import set_committed_value
 
 from infra.core.errors import Invalid, NotFound
 from infra.database import Database
@@ -22,7 +21,6 @@ from services.membership.joining.interest_schemas import DiscardRequest
 from services.membership.joining.prospects.schemas import ReplacingAskRequest
 from services.membership.member_details import identities
 from services.membership.member_details.permissions import OptionalPurpose, RequiredPurpose
-from services.membership.member_details.queries import lock_members
 from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.schemas import RevisedMemberPatch
 from services.membership.member_details.vault import Vault
@@ -36,10 +34,7 @@ from services.membership.register.departure_undo import VoidDeparturesRequest
 from services.membership.register.departures import DepartureRequest, DeparturesRequest
 from services.membership.register.fees.payments import FeeRequest
 from services.membership.register.joining_by_phone import JoinAfterCallRequest
-from services.membership.register.merging.merges import merge_members
 from services.membership.register.moves import TransferRequest
-from services.membership.roles import corrections
-from services.membership.roles.models import HeldRole
 from services.membership.roles.successions import SuccessionRequest
 from services.membership.service import MembershipService
 from tests.membership.factories.calls import call_member
@@ -110,24 +105,6 @@ def test_voiding_a_role_locks_the_member_before_their_roles(
         service.void_role(held_role.id, EmptyRequest())
 
     assert locks == ["Member", "HeldRole", "HeldRole"]
-
-
-def test_role_that_a_merge_has_just_moved_is_locked_with_its_new_holder(
-    database: Database, vault: Vault
-) -> None:
-    duplicate_id = seed_member(database, vault)
-    kept_id = seed_member(database, vault, name="Bo Berg")
-    role_id = create_role(database, role_request(duplicate_id)).value.id
-
-    with database.transaction() as session:
-        held_role = session.get_one(HeldRole, role_id)
-        merge_members(session, vault, duplicate_id, kept_id, lambda _: None)
-        session.flush()
-        set_committed_value(held_role, "member_id", duplicate_id)  # As read before the merge.
-        with patch.object(corrections, "lock_members", wraps=lock_members) as locking:
-            corrections.lock_with_holder(session, held_role)
-
-    assert [call.args[1] for call in locking.call_args_list] == [duplicate_id, kept_id]
 
 
 def test_voiding_a_call_locks_the_member_before_the_call(

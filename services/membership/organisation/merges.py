@@ -154,9 +154,10 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
 
 
 def _lock_members(session: Session, unit: str) -> Sequence[LockedMember]:
-    query = select(Member.id, Member.event_revision).filter_by(unit=unit)
-    query = query.where(Member.current_condition())
-    return session.execute(query.order_by(Member.id).with_for_update()).all()
+    """Return the current members. The former ones are locked with them, to keep the id order."""
+    records = select(Member.id, Member.event_revision).filter_by(unit=unit).order_by(Member.id)
+    session.execute(records.where(Member.status != "erased").with_for_update())
+    return session.execute(records.where(Member.current_condition()).with_for_update()).all()
 
 
 def _load_holders(session: Session, unit: str) -> Sequence[Member]:

@@ -13,7 +13,7 @@ from typing import Annotated
 from uuid import UUID
 
 from marshmallow.validate import Length
-from sqlalchemy import select
+from sqlalchemy import and_
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Invalid, invalid
@@ -27,6 +27,7 @@ from infra.validation.fields import ChoiceField, UnitCode
 from infra.validation.text_fields import Label
 from services.membership.member_details.bounces import is_flagged
 from services.membership.member_details.member import Member
+from services.membership.roles.corrections import lock_with_holders
 from services.membership.roles.endings import end_roles
 from services.membership.roles.events import SPHERES
 from services.membership.roles.held_roles import start_role
@@ -173,16 +174,13 @@ def _is_chair_with_access(session: Session, held_role: HeldRole) -> bool:
 
 
 def _lock_roles(session: Session, request: BoardRequest) -> Sequence[HeldRole]:
-    """Lock the elected members and then the unit's roles, and return the roles that are held."""
-    ids = {seat.member_id for seat in request.seats}
-    members = select(Member.id).where(Member.id.in_(ids)).order_by(Member.id)
-    session.execute(members.with_for_update())
-    query = select(HeldRole).where(
+    """Lock the old and the new board and then the unit's roles, and return those that are held."""
+    condition = and_(
         HeldRole.unit == request.unit,
         HeldRole.role.not_in(TASK_ROLES),
         HeldRole.ended_on.is_(None) | HeldRole.id.in_(request.outgoing),
     )
-    roles = session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
+    roles = lock_with_holders(session, condition, *(seat.member_id for seat in request.seats))
     if not set(request.outgoing) <= {held_role.id for held_role in roles}:
         raise invalid("outgoing", "There is no such role in the unit. Check the ids.")
     return [held_role for held_role in roles if held_role.ended_on is None]

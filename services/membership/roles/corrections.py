@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.database import Updated
@@ -33,18 +33,24 @@ from services.membership.roles.schemas import (
 announce_changes(HeldRole, lambda key: RoleChanged(role_id=key), RoleResponse)
 
 
-def lock_with_holder(session: Session, held_role: HeldRole) -> None:
-    """Lock the member who holds the role, and then lock and reload the role."""
+def lock_with_holders(
+    session: Session, condition: ColumnElement[bool], *member_ids: UUID
+) -> Sequence[HeldRole]:
+    """Lock the holders of some roles together with these members, and then reload the roles.
+
+    Whoever locks more than one role must first lock their holders, or could deadlock.
+    """
     session.flush()  # The rollback below must not lose pending changes.
+    holder_ids = select(HeldRole.member_id).where(condition)
     while True:
-        holder_id = held_role.member_id
         with session.connection().begin_nested() as savepoint:
-            lock_members(session, holder_id)
-            session.refresh(held_role, with_for_update=True)
-            if held_role.member_id == holder_id:
-                return
-            # A merge or its undo has moved the role. Release the locks before taking the new
-            # holder's, since that would be out of order and could deadlock.
+            locked = lock_members(session, *member_ids, *session.scalars(holder_ids))
+            if locked.keys() >= set(session.scalars(holder_ids)):
+                query = select(HeldRole).where(condition, HeldRole.member_id.in_(locked))
+                query = query.order_by(HeldRole.id).execution_options(populate_existing=True)
+                return session.scalars(query.with_for_update()).all()
+            # A merge, its undo or an appointment has added a holder meanwhile. Release the locks
+            # before taking the new holder's, since that would be out of order.
             savepoint.rollback()
 
 

@@ -18,6 +18,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.core.errors import NotFound
 from infra.database import Created, Database
 from infra.database.paging import Page
 from infra.programme.tree import Tree
@@ -138,7 +139,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     ) -> HeldRole:
         """Void a role that was recorded by mistake, as if it had never started."""
         self._require_scope_and_passkey(held_role.role)
-        corrections.lock_with_holder(session, held_role)
+        if not corrections.lock_with_holders(session, HeldRole.id == held_role.id):
+            raise NotFound("There is no such held role.")  # Its holder has just been erased.
         with with_notice(session, session.get_one(Member, held_role.member_id)):
             corrections.void_role(session, held_role)
         return held_role

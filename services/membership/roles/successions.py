@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import and_
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, invalid
@@ -11,7 +11,7 @@ from infra.database import Created
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.programme.tree import Tree
 from infra.validation.schema import from_attributes
-from services.membership.member_details.member import Member
+from services.membership.roles.corrections import lock_with_holders
 from services.membership.roles.endings import end_role
 from services.membership.roles.held_roles import start_role
 from services.membership.roles.models import HeldRole
@@ -57,10 +57,13 @@ def replace_holder(session: Session, tree: Tree, request: SuccessionRequest) -> 
 
 
 def _lock_predecessor(session: Session, request: SuccessionRequest) -> HeldRole:
-    """Lock the successor and then the predecessor's role, in the order that a board uses."""
-    session.execute(select(Member).filter_by(id=request.member_id).with_for_update())
-    query = select(HeldRole).filter_by(id=request.replaces, unit=request.unit, role=request.role)
-    predecessor = session.scalar(query.with_for_update())
-    if predecessor is None:
+    """Lock both members, and then the predecessor's role."""
+    condition = and_(
+        HeldRole.id == request.replaces,
+        HeldRole.unit == request.unit,
+        HeldRole.role == request.role,
+    )
+    predecessors = lock_with_holders(session, condition, request.member_id)
+    if not predecessors:
         raise invalid("replaces", "The unit has no such holder of this role. Check the id.")
-    return predecessor
+    return predecessors[0]

@@ -145,7 +145,8 @@ def test_job_leaves_a_unit_that_is_being_changed_for_later(small_postgresql: Dat
         queue_commitment_checks(session, [("1280", ONE_TIME_YEAR), ("skane", ONE_TIME_YEAR)])
 
     with small_postgresql.transaction() as writer:
-        queue_commitment_checks(writer, [("skane", ONE_TIME_YEAR)])
+        # This is the row's lock, which a transaction that queues the unit takes before its commit.
+        writer.execute(select(FactChange).filter_by(unit="skane").with_for_update())
         with small_postgresql.transaction() as job:
             job.execute(text("SET LOCAL lock_timeout = '5s'"))
             assert publish_commitments(job)

@@ -209,6 +209,7 @@ def test_new_commitment_is_fulfilled_by_earlier_facts(
 ) -> None:
     with small_database.transaction() as session:
         count_facts(session, [("0001", "conversation", clock.today())])
+    with small_database.transaction() as session:
         publish_commitments(session)
     clear_outbox(small_database)
     monkeypatch.setitem(CATALOGUE, "talk", replace(CATALOGUE["digital.use"], key="talk"))
@@ -229,6 +230,7 @@ def test_fulfilled_commitment_cannot_change_yearly(small_database: Database, key
         today = clock.today()
         fulfil_commitment(session, tree, "0001", "organise.map_interests", today)
         count_facts(session, [("0001", "conversation", today)])
+    with small_database.transaction() as session:
         publish_commitments(session)
     before = PROGRAMME.commitments[key]
 

@@ -17,6 +17,7 @@ from services.training.enrolments.schemas import EnrolmentsQuery, ListedEnrolmen
 from services.training.known_members import resolve_merged_ids, unit_of
 from services.training.obligations.member_state import member_states
 from services.training.obligations.records import Completion
+from services.training.obligations.use_cases import lock_obligations
 
 
 def list_enrolments(
@@ -110,7 +111,10 @@ def enrolments_of_members(
 def lock_sessions_of(
     session: Session, members: Collection[UUID], *other_ids: UUID
 ) -> Sequence[CourseSession]:
-    """Lock the course sessions in which the members were ever enrolled, and others, in id order."""
+    """Lock the course sessions in which the members were ever enrolled, and others, in id order.
+
+    Then lock the obligations that a change of the members' seats can affect.
+    """
     enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
     condition: ColumnElement[bool] = CourseSession.id.in_(enrolled)
     if other_ids:
@@ -121,7 +125,26 @@ def lock_sessions_of(
         .order_by(CourseSession.id)
         .execution_options(populate_existing=True)
     )
-    return session.scalars(query.with_for_update()).all()
+    course_sessions = session.scalars(query.with_for_update()).all()
+    if course_sessions:
+        lock_obligations_with_waiting(session, members, course_sessions)
+    return course_sessions
+
+
+def lock_obligations_with_waiting(
+    session: Session, members: Collection[UUID], course_sessions: Collection[CourseSession]
+) -> None:
+    """Lock the obligations of these members, and of everybody who waits in the locked sessions.
+
+    A freed seat is an offer to the next in line. Locking their obligations one seat at a time would
+    be out of order, and could deadlock.
+    """
+    waiting = select(Enrolment.member_id).where(
+        Enrolment.session_id.in_([course_session.id for course_session in course_sessions]),
+        Enrolment.state == "waiting",
+    )
+    if waiting_ids := set(filter(None, session.scalars(waiting))):
+        lock_obligations(session, {*members, *waiting_ids})
 
 
 def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str) -> None:

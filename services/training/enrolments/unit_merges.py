@@ -1,6 +1,6 @@
 """Hands a merged unit's courses and unfinished course sessions to its successor."""
 
-from sqlalchemy import or_, update
+from sqlalchemy import or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
@@ -21,5 +21,8 @@ def hand_over_courses(session: Session, merge: UnitMergeData) -> None:
         CourseSession.ends_at >= clock.start_of(merge.merged_on),
         unreported_condition(),
     )
-    unfinished = update(CourseSession).where(CourseSession.unit == merge.code, unfinished_condition)
+    ids = select(CourseSession.id).where(CourseSession.unit == merge.code, unfinished_condition)
+    # An update alone would lock the sessions in no particular order.
+    locked_ids = session.scalars(ids.order_by(CourseSession.id).with_for_update()).all()
+    unfinished = update(CourseSession).where(CourseSession.id.in_(locked_ids))
     session.execute(unfinished.values(unit=merge.into))

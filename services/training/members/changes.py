@@ -21,6 +21,7 @@ from infra.database.receipts import erase_receipts
 from infra.domain.organisation.departures import JoinedData, LeftData, MemberData, store_departures
 from infra.events.event import Event
 from infra.validation.fields import UnitCode
+from services.training.enrolments.queries import lock_sessions_of
 from services.training.known_members import (
     MemberDeparture,
     MembershipEnd,
@@ -54,6 +55,16 @@ class TransferredData(MemberData):
     on: date
 
 
+def lock_members_and_seats(session: Session, member_ids: Collection[UUID]) -> None:
+    """Take the locks for changing these members' seats, and their survivors' after any merges.
+
+    A handler calls this first, for its whole batch, since its steps would take them out of order.
+    """
+    ids = {*member_ids, *resolve_merged_ids(session, member_ids).values()}
+    create_and_lock_members(session, ids)
+    lock_sessions_of(session, ids)
+
+
 def apply_membership_changes(
     session: Session, events: Sequence[Event[JoinedData | LeftData]]
 ) -> None:
@@ -75,7 +86,7 @@ def apply_membership_changes(
 def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) -> None:
     """Free the course seats of members who left, and cancel the duty to offer them training."""
     causes = {departure.data.member_id: departure for departure in departures}
-    create_and_lock_members(session, causes)
+    lock_members_and_seats(session, causes)
     store_revisions(session, departures)
     _store_membership_ends(session, departures)
     apply_membership_changes(session, departures)

@@ -57,9 +57,11 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "member_joined")
     def open_obligations(self, session: Session, events: list[Event[JoinedSourceData]]) -> None:
+        corrected = {event.data.member_id for event in events if event.data.is_correction}
+        if corrected:  # Only a correction gives seats back.
+            changes.lock_members_and_seats(session, {event.data.member_id for event in events})
         obligations.open_obligations(session, events)
         changes.apply_membership_changes(session, events)
-        corrected = {event.data.member_id for event in events if event.data.is_correction}
         restore_seat_offers(session, corrected)
 
     @event_handler("membership", "member_left")
@@ -90,4 +92,6 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
 
     @event_handler("membership", "member_erased")
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:
-        changes.erase_members(session, {event.data.member_id for event in events})
+        member_ids = {event.data.member_id for event in events}
+        changes.lock_members_and_seats(session, member_ids)
+        changes.erase_members(session, member_ids)

@@ -24,7 +24,7 @@ from services.training.known_members import (
     resolve_merged_ids,
     store_revisions,
 )
-from services.training.members.changes import erase_members
+from services.training.members.changes import erase_members, lock_members_and_seats
 from services.training.members.merge_reversal import return_records
 from services.training.members.restorations import release_and_store_seats, restore_seat_offers
 from services.training.members.seats import reassign_enrolments_and_completions
@@ -40,7 +40,7 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     duplicate's training obligations are cancelled, even those already met.
     """
     causes = {merge.data.member_id: merge for merge in merges}
-    create_and_lock_members(session, {*causes, *(merge.data.into_id for merge in merges)})
+    lock_members_and_seats(session, {*causes, *(merge.data.into_id for merge in merges)})
     store_merges(session, MergedMember, merges)
     _move_to_survivors(session, causes)
 
@@ -81,7 +81,7 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     for void in voids:
         causes[void.data.member_id] = void
         causes[void.data.into_id] = void
-    create_and_lock_members(session, causes)
+    lock_members_and_seats(session, causes)
     store_revisions(session, voids)
     for void in voids:
         holder_id = _undo_merge(session, void)

@@ -22,6 +22,7 @@ COMMANDS = {
     "certificate": "Install or renew the certificate for https.",
     "demo": "Run a demo with two years of an invented party's data.",
     "migrate": "Upgrade the databases to the current schema.",
+    "upgrade-steps": "Print the steps of an upgrade to a newer version.",
     "programme": "Check a programme, also against the stored data.",
     "connection": "Connect other systems, list them or revoke them.",
     "token": "Print a bearer token for a quick call.",
@@ -79,6 +80,7 @@ MODULES = {
     "subscriber": "integrations.subscriber",
     "token": "integrations.token",
     "training": "party.open_obligations",
+    "upgrade-steps": "installation.upgrade_steps",
     "verify": "monitoring.verify",
     "wait": "feeds.wait",
     "watch": "monitoring.watch",
@@ -111,8 +113,20 @@ class Commands(click.Group):
             formatter.write_dl(list(COMMANDS.items()))
 
 
+def _print_version(context: click.Context, _: click.Parameter, is_wanted: bool) -> None:
+    if is_wanted:
+        click.echo(import_module("infra.core.version").describe())
+        context.exit()
+
+
 @click.group(cls=Commands, context_settings={"show_default": True})
-@click.version_option(package_name="samtal")
+@click.option(
+    "--version",
+    is_flag=True,
+    expose_value=False,
+    callback=_print_version,
+    help="Show the version and the format, and exit.",
+)
 def cli() -> None:
     """Samtal: members, conversations and training, counted towards goals."""
 

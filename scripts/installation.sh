@@ -57,18 +57,25 @@ has_url() { [[ ${!1:-} ]] || grep -qsE "^[^#]*$1.*://" .env; }
 has_external_database() { has_url SAMTAL_DATABASE_ADMIN; }
 
 # After sudo, git must run as the clone's owner. Otherwise it would leave files that the owner cannot change.
-git_command=(git)
+as_owner=()
 if [[ $(id -u) == 0 && $(stat -c %u .) != 0 ]]; then
-    git_command=(setpriv --reuid "$(stat -c %u .)" --regid "$(stat -c %g .)" --clear-groups --reset-env git)
+    as_owner=(setpriv --reuid "$(stat -c %u .)" --regid "$(stat -c %g .)" --clear-groups --reset-env)
 fi
+git_command=("${as_owner[@]}" git)
 # git must not inherit the lock's file descriptor, because its background processes would keep holding the lock.
 git() { command "${git_command[@]}" "$@" 9<&-; }
 
 # Without git, for example in an unpacked archive, Samtal can be installed but not upgraded.
 is_clone() { [[ -e .git ]] && git rev-parse --verify --quiet HEAD >/dev/null; }
 
+# with_version COMMAND…: runs a command that may build Samtal's image, which cannot ask git itself.
+with_version() {
+    # A rollback can reach a version that has no scripts/version.
+    SAMTAL_COMMIT=$(is_clone && git rev-parse --short HEAD) SAMTAL_VERSION=$([[ -e scripts/version ]] && "${as_owner[@]}" bash scripts/version) "$@"
+}
+
 # build_image [OPTION…]: builds Samtal's image from the files of this folder.
-build_image() { SAMTAL_COMMIT=$(is_clone && git rev-parse --short HEAD) compose build "$@"; }
+build_image() { with_version compose build "$@"; }
 
 has_containers() { [[ $(docker compose ps --all --quiet) ]]; }
 

@@ -1,5 +1,5 @@
 # By default, this builds one image that contains all services and commands. The container's command selects what runs.
-# Build it from the project's root: docker build -f infra/deploy/Dockerfile .
+# Build it from the project's root: docker build -f infra/deploy/Dockerfile --build-arg SAMTAL_VERSION=$(scripts/version) .
 #
 #   --build-arg SERVICE=metrics   builds an image with only that service's files and packages
 #   --build-arg EXTRA=traces      adds what SAMTAL_TRACES needs to such an image; the combined image always has it
@@ -7,9 +7,9 @@
 FROM python:3.14-slim-trixie AS build
 WORKDIR /source
 # The dependencies are installed before the code is copied, so that their layers stay cached when only the code changes.
-COPY scripts/uv.lock requirements.lock ./
+COPY scripts/uv.lock scripts/build.lock requirements.lock ./
 ENV PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_DEPS=1 PIP_ONLY_BINARY=:all: PIP_REQUIRE_HASHES=1
-RUN python -m venv /tools && /tools/bin/pip install --requirement uv.lock
+RUN python -m venv /tools && /tools/bin/pip install --requirement uv.lock --requirement build.lock
 # pip verifies each download against its hash in the lock file. uv then installs from these downloads only.
 RUN /tools/bin/pip download --dest /wheels --requirement requirements.lock
 COPY pyproject.toml ./
@@ -29,8 +29,11 @@ COPY programmes ./programmes
 COPY services ./services
 COPY samtal ./samtal
 COPY web ./web
+COPY CHANGELOG.md ./
+ARG SAMTAL_VERSION
 # The web application belongs to the access service.
-RUN /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --no-build-isolation --target /app . \
+RUN SETUPTOOLS_SCM_PRETEND_VERSION=$SAMTAL_VERSION /tools/bin/hatchling build --target wheel \
+    && /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --target /app dist/*.whl \
     && test -d "/app/services/$SERVICE" \
     && find /app/services -mindepth 1 -maxdepth 1 -type d ! -name "${SERVICE:-*}" -exec rm -r {} + \
     && if [ "${SERVICE:-access}" != access ]; then rm -r /app/web; fi \

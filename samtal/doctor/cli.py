@@ -6,6 +6,7 @@ import click
 
 from infra import config
 from infra.config import Config
+from infra.core import version
 from infra.core.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
@@ -39,6 +40,7 @@ def command(everything: bool, wait: int) -> None:
     A line marked "to do" or "note" leaves the status at 0, because Samtal still works.
     One row follows for each service, subscriber and webhook.
     """
+    click.echo(version.describe(), err=True)
     try:
         settings = config.load()
     except ConfigError as error:

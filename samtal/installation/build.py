@@ -1,9 +1,6 @@
-"""Identifies the installed version of Samtal, for backups and for messages to the operator."""
+"""Identifies the commit of an image, for backups and for messages to the operator."""
 
 import os
-from importlib.metadata import version
-
-VERSION = version("samtal")
 
 
 def commit() -> str | None:

@@ -25,6 +25,7 @@ from nameko.containers import ServiceContainer  # noqa: E402
 
 from infra.config import Config  # noqa: E402
 from infra.core.errors import ConfigError, DeclarationConflict  # noqa: E402
+from infra.core.version import FORMAT, version  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
 from infra.observability import logging, outage_tracker, outages, telemetry, tracing  # noqa: E402
 from infra.service import Service  # noqa: E402
@@ -64,6 +65,7 @@ class Runner:
         tune_for_filling(config)  # Affects only the demo, which it helps to create its data.
         name = services[0].name if len(services) == 1 else "samtal"
         logging.setup(config.log_level, config.log_format, config.replica, name)
+        log.info("process_started", version=version(), format=FORMAT)
         if config.traces:
             tracing.configure([cls.name for cls in services], config.traces)
         self._config = config

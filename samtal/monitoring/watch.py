@@ -21,6 +21,7 @@ import structlog
 
 from infra import config
 from infra.config import SERVICES, Config
+from infra.core.version import FORMAT, version
 from infra.observability import logging
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
@@ -68,6 +69,7 @@ def command(folder: Path | None) -> None:
     """
     settings = config.load(decrypts=folder is not None)
     logging.setup(settings.log_level, settings.log_format, settings.replica, "watch")
+    log.info("process_started", version=version(), format=FORMAT)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     watcher = Watcher(settings, folder)
     with suppress(KeyboardInterrupt):

@@ -2,11 +2,11 @@
 
 import json
 from collections.abc import Callable, Iterable
-from importlib import metadata
 from pathlib import Path
 from typing import Any
 
 from infra.contracts.public_events import PUBLIC_EVENTS
+from infra.core.version import FORMAT
 from samtal.feeds.catalogue import all_event_classes, public_event_classes, summary
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import (
@@ -56,7 +56,7 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     subscribed = [
         subscription for subscription in subscriptions() if subscription.event_type in PUBLIC_EVENTS
     ]
-    document = asyncapi.document(events, by_type, subscribed, metadata.version("samtal"))
+    document = asyncapi.document(events, by_type, subscribed, f"format {FORMAT}")
     catalogue = {
         cls.type(): {
             "summary": summary(cls),

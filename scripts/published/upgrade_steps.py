@@ -11,6 +11,7 @@ the recorded line `field metrics PointResponse on_time_count`:
 A step for a whole operation, schema or command covers its parts too.
 """
 
+import hashlib
 import re
 from collections.abc import Iterator
 
@@ -31,6 +32,24 @@ def missing(number: int, record: str, successor: str, changelog: str) -> Iterato
                 f'by that, give its upgrade step under "From format {number}" in CHANGELOG.md, '
                 f"quoting {' '.join(f'`{word}`' for word in words)}. Otherwise undo the change."
             )
+
+
+def missing_for_permissions(
+    number: int, record: str, successor: str, changelog: str
+) -> Iterator[str]:
+    """Yield a message if the broker's permissions differ from format `number`'s, without a step.
+
+    The step has a checksum of the permissions, so that it cannot cover a later change too.
+    """
+    old, new = (sorted(re.findall(r"(?m)^permission .*", text)) for text in (record, successor))
+    mark = f"<!-- permissions {hashlib.sha256(repr(new).encode()).hexdigest()[:8]} -->"
+    # Format 1 recorded no permissions.
+    if old and old != new and not any(mark in step for step in _steps(number, changelog)):
+        yield (
+            f'The broker\'s permissions have changed. Under "From format {number}" in '
+            "CHANGELOG.md, tell the operator to import `samtal broker-definitions`, and end that "
+            f"step with {mark}"
+        )
 
 
 def _widest_loss(name: Name, remaining: set[Name]) -> Name:
@@ -63,6 +82,10 @@ def _names(record: str) -> Iterator[Name]:
 
 def _quoted_words(number: int, changelog: str) -> list[set[str]]:
     """Return the words in backticks of each step from a format."""
-    section = re.search(rf"(?ms)^## From format {number}$(.*?)(?=^## |\Z)", changelog)
-    steps = re.split(r"(?m)^ *(?:-|\d+\.) ", section[1] if section else "")[1:]
+    steps = _steps(number, changelog)
     return [set(" ".join(re.findall(r"`([^`]+)`", step)).split()) for step in steps]
+
+
+def _steps(number: int, changelog: str) -> list[str]:
+    section = re.search(rf"(?ms)^## From format {number}$(.*?)(?=^## |\Z)", changelog)
+    return re.split(r"(?m)^ *(?:-|\d+\.) ", section[1] if section else "")[1:]

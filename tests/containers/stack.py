@@ -28,6 +28,7 @@ CLONED = (
     "docker-compose.yml",
     ".dockerignore",
     ".gitignore",
+    "CHANGELOG.md",
     "pyproject.toml",
     "requirements.lock",
     "infra",

@@ -141,5 +141,5 @@ def test_code_change_rebuilds_only_one_image_layer(stack: Stack) -> None:
     before = set(layers())
     with (stack.folder / "samtal" / "main.py").open("a", encoding="utf-8") as code:
         code.write("# Changed.\n")
-    stack.compose("build")
+    stack.run("scripts/compose", "build")
     assert len(before - set(layers())) == 1

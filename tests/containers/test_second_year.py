@@ -150,6 +150,7 @@ def upgrade_and_roll_back(stack: Stack) -> None:
     assert f"To go back to {old}" in output
     assert "off-site copy" in output
     assert running_commit(stack) == new
+    assert f"1.0.0.dev3+g{new}" in stack.compose("logs", "campaign").splitlines()[0]
     assert has_new_column(stack) is True
     assert len(stack.containers("training")) == 2
 

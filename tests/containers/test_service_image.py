@@ -45,6 +45,7 @@ def test_metrics_image_has_only_metrics_and_counts_events(
         changed.run("bash", "-ec", upgrade)
         assert len(changed.compose("ps", "--quiet", "metrics").split()) == 2
         assert in_metrics("ls services/*/service.py").split() == ["services/metrics/service.py"]
+        assert in_metrics("samtal --version").startswith("Samtal 1.1.0, format")
         assert "web" not in in_metrics("ls").split()
         assert in_metrics("ls /app /venv/lib/*/site-packages").count(".dist-info") <= 50
         assert "metrics: is current" in in_metrics("samtal migrate --service metrics")

@@ -3,6 +3,7 @@
 import re
 
 from tests.support.operating_guide import BLOCK, FOLDER, shell_blocks
+from tests.support.process import PROJECT
 
 GUIDE = "\n".join(path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md")))
 COMMAND = r"(?:samtal|docker|git|scripts/[\w-]+)\b"
@@ -11,10 +12,11 @@ RUN_BLOCKS = {
     *shell_blocks(["one-service"]).values(),  # tests/containers/test_service_image.py
 }
 RUN_ELSEWHERE = {
-    "docker compose build",  # tests/containers/test_restarts.py
-    "docker compose down --volumes",  # tests/containers/test_restarts.py
+    "scripts/compose build",  # tests/containers/test_restarts.py
     "scripts/compose down --volumes",  # tests/containers/test_kept_logs.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
+    "samtal --version",  # tests/deploy/test_upgrade_day.py
+    "samtal upgrade-steps WHEEL",  # tests/deploy/test_upgrade_day.py
     "samtal acknowledge-loss",  # tests/samtal/doctor/test_lost_events.py
     "samtal confirm-clock 2027-03-01",  # tests/e2e/test_wrong_clock.py
     "samtal doctor --all",  # tests/chaos/copies.py
@@ -27,6 +29,7 @@ RUN_ELSEWHERE = {
     "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py
     "samtal webhook test atlas",  # tests/samtal/integrations/test_webhook.py
     "samtal webhook replay atlas",  # tests/samtal/integrations/test_webhook.py
+    "scripts/save-logs",  # tests/containers/test_kept_logs.py
     "scripts/copy-backups",  # tests/samtal/backup/test_copies.py
 }
 
@@ -51,6 +54,5 @@ def test_every_command_in_a_sentence_is_run() -> None:
 
 
 def test_guide_replaces_containers_only_in_ways_that_keep_their_logs() -> None:
-    # A pilot that has ended is deleted for good, together with its logs.
-    pilot = (FOLDER / "pilot.md").read_text("utf-8")
-    assert re.findall(r"docker compose (?:up|down|rm|create)\b", GUIDE.replace(pilot, "")) == []
+    introduction = (PROJECT / "docker-compose.yml").read_text("utf-8").partition("\nname:")[0]
+    assert re.findall(r"docker compose (?:up|down|rm|create)\b", GUIDE + introduction) == []

@@ -17,6 +17,13 @@ from tests.support.process import PROJECT
 pytestmark = pytest.mark.extended
 
 COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\n"
+SCRIPTS = (
+    "scripts/upgrade",
+    "scripts/installation.sh",
+    "scripts/remove_newer_bindings.py",
+    "samtal/installation/upgrade_steps.awk",
+)
+CHANGELOG = "## From format 3\n\n### Before\n\n- An old step.\n"
 MIGRATION = "services/mail/migrations/versions/0002_shift.py"
 # Shell functions, since the temporary folder may forbid programs. Docker fails at a command that
 # contains FAILING, and Ctrl-C is pressed during one that contains INTERRUPTED.
@@ -55,7 +62,9 @@ FAKES = {
 
 
 class Clone(Stack):
-    def upgrade(self, *arguments: str, ok: bool = True, **variables: str) -> str:
+    def upgrade(
+        self, *arguments: str, ok: bool = True, stdin: int = subprocess.DEVNULL, **variables: str
+    ) -> str:
         """Run the script, and return its output."""
         fakes = "".join(f"{name}() {{\n{body}\n}}\n" for name, body in FAKES.items())
         self.folder.with_name("fakes").write_text(fakes)
@@ -64,6 +73,7 @@ class Clone(Stack):
             ["bash", "scripts/upgrade", *arguments],
             cwd=self.folder,
             env=os.environ | variables | {"BASH_ENV": str(self.folder.with_name("fakes"))},
+            stdin=stdin,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
@@ -87,8 +97,10 @@ def clone(tmp_path: Path) -> Clone:
     clone = Clone(tmp_path / "samtal")
     (clone.folder / "scripts").mkdir(parents=True)
     (clone.folder / "infra/deploy/rabbitmq").mkdir(parents=True)
-    for name in ("scripts/upgrade", "scripts/installation.sh", "scripts/remove_newer_bindings.py"):
+    (clone.folder / "samtal/installation").mkdir(parents=True)
+    for name in SCRIPTS:
         shutil.copy(PROJECT / name, clone.folder / name)
+    (clone.folder / "CHANGELOG.md").write_text(CHANGELOG)
     (clone.folder / "docker-compose.yml").write_text(COMPOSE)
     (clone.folder / "units.csv").write_text("shipped")
     clone.add_remote()
@@ -105,6 +117,34 @@ def test_unchanged_version_gets_new_base_images(clone: Clone) -> None:
     positions = [clone.commands.index(step) for step in [*steps, "samtal doctor"]]
     assert positions == sorted(positions)
     assert "nothing to go back to" in clone.upgrade("--rollback", ok=False)
+
+
+def test_new_steps_are_printed_before_anything_changes(clone: Clone) -> None:
+    clone.publish({"CHANGELOG.md": f"{CHANGELOG}- A new step.\n"})
+    assert "\nBefore:\n- A new step.\n\nTaking a backup" in clone.upgrade()
+    assert "This upgrade needs no steps." in clone.upgrade()
+
+
+@pytest.mark.parametrize(("answer", "goes_on"), [(b"\n", False), (b"y\n", True)])
+def test_terminal_is_asked_about_the_steps_before(
+    clone: Clone, answer: bytes, goes_on: bool
+) -> None:
+    new = clone.publish({"CHANGELOG.md": f"{CHANGELOG}- A new step.\n"})
+    keyboard, terminal = os.openpty()
+    with os.fdopen(keyboard, "wb", buffering=0) as keys, os.fdopen(terminal, "rb"):
+        keys.write(answer)
+        clone.upgrade(ok=goes_on, stdin=terminal)
+    assert (clone.commit == new) is goes_on
+
+
+def test_feature_flags_are_enabled_before_a_new_series_of_the_broker(clone: Clone) -> None:
+    clone.upgrade()
+    assert "enable_feature_flag" not in clone.commands
+    new = clone.publish({"docker-compose.yml": COMPOSE.replace("4.3", "4.4")})
+    clone.upgrade(ok=False, FAILING="enable_feature_flag")
+    assert clone.commit != new
+    clone.upgrade()
+    assert clone.commands.index("enable_feature_flag all") < clone.commands.index("compose pull")
 
 
 def test_logs_are_saved_before_the_containers_are_removed(clone: Clone) -> None:

@@ -59,8 +59,8 @@ def entries_of(package: str) -> set[str]:
     """Return the names of a package's files and folders in site-packages."""
     record = metadata.distribution(package).read_text("RECORD") or ""
     entries = {line.partition(",")[0].partition("/")[0] for line in record.splitlines()}
-    # samtal.pth would make the whole project importable.
-    return entries - {"..", "__pycache__", "samtal.pth"}
+    # Samtal's own .pth file would make the whole project importable.
+    return {entry for entry in entries - {"..", "__pycache__"} if not entry.endswith("samtal.pth")}
 
 
 @dataclass(frozen=True)

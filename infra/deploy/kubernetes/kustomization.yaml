@@ -6,7 +6,7 @@ namespace: samtal
 resources: [namespace.yaml, services.yaml, gateway.yaml, ../gateway]
 
 images:
-  - {name: samtal, newName: registry.example.org/samtal, newTag: 1.0.0.dev0}
+  - {name: samtal, newName: registry.example.org/samtal, newTag: your-commit}
 
 configMapGenerator:
   # Add any setting from docs/operating/configure.md, except passwords. Changing a setting restarts the pods.

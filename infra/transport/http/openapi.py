@@ -1,7 +1,6 @@
 """Generates a service's OpenAPI document from its routes."""
 
 from functools import cache
-from importlib import metadata
 from inspect import getdoc
 from pathlib import PurePosixPath
 from typing import Any
@@ -11,6 +10,7 @@ from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.core.error_codes import ERROR_CODES
+from infra.core.version import version
 from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
 from infra.transport.api.declaration import IDEMPOTENCY_KEY, PATH_VARIABLE, Route
 from infra.transport.http.entrypoint import HttpEntrypoint
@@ -128,7 +128,7 @@ def _build_document(service_cls: type, stable: bool) -> dict[str, Any]:
     plugin = SchemaPlugin(schema_name_resolver=lambda schema: type(schema).__name__)
     spec = APISpec(
         title=f"Samtal {name}",
-        version=metadata.version("samtal"),
+        version=version(),
         openapi_version="3.1.0",
         plugins=[plugin],
         info={"description": f"{getdoc(service_cls)}{INTRODUCTION}"},

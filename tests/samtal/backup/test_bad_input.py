@@ -18,7 +18,6 @@ from cryptography.fernet import Fernet
 from infra.config import DEMO_FILE, SERVICES
 from infra.localisation import clock
 from samtal.backup import archive, restore
-from samtal.installation import build
 from tests.samtal.backup.installation import CIPHER, Installation
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
@@ -87,30 +86,19 @@ def test_damaged_backup_replaces_nothing(source: Installation, backup: Path) -> 
         assert "is incomplete, damaged or not a backup" in line
 
 
-def test_backup_from_newer_version_is_refused(backup: Path) -> None:
+def test_backup_with_a_newer_migration_is_refused(backup: Path) -> None:
     with archive.decrypted(backup, CIPHER, backup.parent) as file:
         known = archive.read_manifest(backup, file).known_revisions
     newer = known | {"campaign": known["campaign"] | {"service": "v9_0"}}
     rewrite(backup, {}, commit="abc1234", revisions=newer, known_revisions=newer)
     named = "(commit abc1234) with the migration v9_0 of campaign, which is newer than this one"
     assert named in restore_refusal(backup)
-    rewrite(backup, {}, version="99.0.0", commit=None, known_revisions=known, new_field=True)
-    assert "is from Samtal 99.0.0, which is newer" in restore_refusal(backup)
 
 
-@pytest.mark.parametrize(
-    ("older", "newer"), [("1.1.0rc1", "1.1.0"), ("1.1.0rc2", "1.1.0rc10"), ("1.0.0", "1.0.1rc1")]
-)
-def test_release_candidates_are_ordered_among_releases(
-    backup: Path, monkeypatch: pytest.MonkeyPatch, older: str, newer: str
-) -> None:
-    monkeypatch.setattr(build, "VERSION", older)
-    rewrite(backup, {}, version=newer)
-    assert f"is from Samtal {newer}, which is newer" in restore_refusal(backup)
-    monkeypatch.setattr(build, "VERSION", newer)
-    rewrite(backup, {}, version=older)
+def test_newer_version_with_the_same_migrations_is_accepted(backup: Path) -> None:
+    rewrite(backup, {}, version="99.0.0", new_field=True)
     with archive.decrypted(backup, CIPHER, backup.parent) as file:
-        assert archive.read_manifest(backup, file).version == older
+        assert archive.read_manifest(backup, file).version == "99.0.0"
 
 
 def test_backup_after_a_rollback_is_taken_and_restored(

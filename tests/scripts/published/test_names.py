@@ -58,10 +58,11 @@ def test_each_kind_of_broken_promise_is_reported_until_it_is_settled(
 
     status, output = in_process.script("release", root)
 
-    gone, renamed, required, removed, call, permission, lock = output.splitlines()
+    gone, step, renamed, required, removed, call, permission, lock = output.splitlines()
     assert status == 1
     assert list(formats.read_records(root)) == [1, 2]
     assert gone.startswith("setting SAMTAL_GONE: was published with format 2")
+    assert step.startswith("The broker's permissions have changed.")
     assert renamed.startswith("campaign.conversation_logged.v1: number is gone")
     assert required.startswith("campaign.conversation_logged.v1: count is new and required")
     assert removed.startswith("campaign.removed.v1 is gone")
@@ -73,4 +74,4 @@ def test_each_kind_of_broken_promise_is_reported_until_it_is_settled(
     withdrawn = ("call mail.gone", "permission mail read ^gone$", "lock GONE")
     monkeypatch.setattr(formats, "SURVIVED_BY", dict.fromkeys(withdrawn, 2))
     _, output = in_process.script("release", "--check", root)
-    assert output.splitlines() == [renamed, required, removed]
+    assert output.splitlines() == [step, renamed, required, removed]

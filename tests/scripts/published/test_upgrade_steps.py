@@ -52,3 +52,15 @@ def test_mention_elsewhere_is_no_step(changelog: str) -> None:
         'give its upgrade step under "From format 2" in CHANGELOG.md, quoting `Point` `due`. '
         "Otherwise undo the change."
     )
+
+
+def test_each_change_of_the_brokers_permissions_needs_its_step() -> None:
+    def check(added: str, changelog: str) -> list[str]:
+        record = "permission mail read ^a$\n"
+        return list(upgrade_steps.missing_for_permissions(2, record, record + added, changelog))
+
+    assert check("", "") == []
+    [message] = check("permission mail read ^b$", "## From format 2\n")
+    changelog = f"## From format 2\n\n- Import them. {message[message.index('<!--') :]}\n"
+    assert check("permission mail read ^b$", changelog) == []
+    assert len(check("permission mail read ^c$", changelog)) == 1

@@ -79,21 +79,58 @@ build_image() { with_version compose build "$@"; }
 
 has_containers() { [[ $(docker compose ps --all --quiet) ]]; }
 
-# Stores its input beside the backups, where the watcher deletes the oldest logs. Only Compose knows where that folder is.
+new_logs_name() { date -u +logs-%Y%m%dT%H%M%SZ.gz; }
+
+# store_logs NAME: stores its input beside the backups, where the watcher deletes the oldest logs. Only Compose knows where that folder is.
 store_logs() {
-    local name
-    name=logs-$(date -u +%Y%m%dT%H%M%SZ).gz
-    gzip --fast |
-        docker compose --progress quiet run --rm --no-deps --no-TTY --user "$(stat -c %u .):10001" migrate sh -c "umask 077 && cat >>/backups/$name" &&
-        echo "The logs are saved in the backup folder, as $name."
+    gzip --fast | docker compose --progress quiet run --rm --no-deps --no-TTY --user "$(stat -c %u .):10001" migrate \
+        sh -c "umask 077 && cat >>/backups/$1 && sync /backups/$1 /backups"
+}
+
+log_of() { docker logs --timestamps "$@" 2>&1 </dev/null; }
+
+# print_log CONTAINER: prints its log, and writes its name to file descriptor 3 if the log is damaged.
+# A power cut can leave NUL bytes in a log's file. Docker then fails there, or silently skips the rest of that file.
+print_log() (
+    log_of --tail 0 "$1" >&2 && copy=$(mktemp) || exit
+    trap 'rm "$copy"' EXIT
+    # --tail counts the lines without reading them. If some were skipped, it prints too few, or begins with one that the copy lacks.
+    if log_of "$1" >"$copy" && count=$(wc -l <"$copy") &&
+        found=$(log_of --tail $((count + 1)) "$1" | awk 'NR == 1 { first = $1 } END { print NR, first }') &&
+        { [[ $found == "0 " && $count == 0 ]] || { ((${found% *} >= count)) && grep -qF -- "${found#* }" "$copy"; }; }; then
+        cat "$copy"
+        exit
+    fi
+    echo "$1" >&3
+    # The longest tail that comes out whole has the lines after the damage.
+    for ((count = 0, step = 2 ** 20; step > 0; step /= 2)); do
+        if (($(log_of --tail $((count + step)) "$1" | grep -c '^[0-9]') == count + step)); then ((count += step)); fi
+    done
+    cat "$copy" && log_of --tail "$count" "$1"
+)
+
+print_logs() {
+    local containers container
+    containers=$(docker compose ps --all --format '{{.Name}}' </dev/null) || return
+    # The containers of `docker compose run` are left out, because a command's output can have personal data.
+    for container in $(grep -vE -- '-run-[0-9a-f]+$' <<<"$containers"); do
+        print_log "$container" | sed "s/^/$container | /" || return
+    done
 }
 
 save_logs() {
+    local name damaged
     if ! has_containers; then
         echo "There are no containers, and so no logs to save."
         return
     fi
-    docker compose logs --no-color --timestamps </dev/null | store_logs
+    name=$(new_logs_name)
+    damaged=$(exec 3>&1 && print_logs | store_logs "$name" >&2) || return
+    if [[ $damaged ]]; then
+        echo "Warning: these logs are damaged, as after a power cut: ${damaged//$'\n'/, }. $name in the backup folder has their lines before and after the damage, and the other logs." >&2
+    else
+        echo "The logs are saved in the backup folder, as $name."
+    fi
 }
 
 # Prints how many containers have a line in the Compose log that is its input.
@@ -123,6 +160,7 @@ keeping_logs() (
     done
     save_logs >/dev/null ||
         fail "The logs could not be saved, so no container was replaced. Solve what is named above, or give the logs up by using docker compose itself."
-    trap 'stop_following; store_logs <"$last_lines" >/dev/null || true; rm "$last_lines"' EXIT
+    trap 'stop_following; store_logs "$(new_logs_name)" <"$last_lines" && rm "$last_lines" ||
+        echo "Warning: the last log lines of the replaced containers are not in the backup folder, but only in $last_lines." >&2' EXIT
     "$@"
 )

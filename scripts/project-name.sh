@@ -50,12 +50,12 @@ check_movable() {
     other=$(find_other_clone "label=$PROJECT_LABEL=$1")
     if [[ $other ]]; then
         fail "Samtal was started in $other, and has data. To keep that data, run scripts/install there." \
-            "To delete it, run docker compose down --volumes there. Afterwards, you can install in this folder."
+            "To delete it, run scripts/compose down --volumes there. Afterwards, you can install in this folder."
     fi
     for volume in $(list_volumes "$1"); do
         [[ $(docker volume inspect --format '{{.Driver}} {{len .Options}}' "$volume") == "local 0" ]] ||
             fail "The volume $volume has its own driver or options, so it cannot be moved." \
-                "Take a backup, run docker compose down --volumes, empty that storage, install, and restore the backup."
+                "Take a backup, run scripts/compose down --volumes, empty that storage, install, and restore the backup."
     done
 }
 

@@ -60,7 +60,7 @@ def clone(tmp_path: Path) -> Iterator[Path]:
     clone = tmp_path / f"logs-{uuid4().hex}"
     (clone / "scripts").mkdir(parents=True)
     (clone / "backups").mkdir()
-    for name in ("compose", "samtal", "installation.sh"):
+    for name in ("compose", "samtal", "save-logs", "installation.sh"):
         shutil.copy(PROJECT / "scripts" / name, clone / "scripts")
     (clone / "docker-compose.yml").write_text(COMPOSE)
     (clone / "samtal").write_text("#!/bin/sh\ncat\n")
@@ -124,6 +124,12 @@ def test_container_stays_if_its_log_cannot_be_saved(clone: Path, command: str) -
     assert result.returncode == 1
     assert "The logs could not be saved" in result.stderr
     assert "started first" in run(clone, "docker compose logs").stdout
+
+
+def test_running_container_keeps_its_log(clone: Path) -> None:
+    assert "The logs are saved" in run(clone, "scripts/save-logs").stdout
+    run(clone, "docker compose down").check_returncode()
+    assert "started first" in search_logs(clone)
 
 
 def test_failure_of_compose_is_the_scripts_failure(clone: Path) -> None:

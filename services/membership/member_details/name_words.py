@@ -2,7 +2,8 @@
 
 import re
 import unicodedata
-from collections.abc import Collection
+from collections.abc import Callable, Collection
+from functools import cache
 from itertools import filterfalse
 
 from infra.localisation.texts.sorting import PLAIN_LETTERS
@@ -57,7 +58,13 @@ def words_of_name(name: str) -> set[str]:
     return {word for spelling in spellings | others for word in typed_words(spelling)}
 
 
-def matches_name(name: str, typed: Collection[str]) -> bool:
-    """Return whether every typed word is a prefix of some word in the name."""
-    words = words_of_name(name)
-    return all(any(word.startswith(start) for word in words) for start in typed)
+def name_matcher(typed: Collection[str]) -> Callable[[str], bool]:
+    """Return a function that tells whether every typed word is a prefix of some word in a name."""
+
+    # A search reads thousands of names, but most of their parts, such as "Anna", recur.
+    @cache
+    def found_in(part: str) -> frozenset[str]:
+        words = words_of_name(part)
+        return frozenset(start for start in typed if any(word.startswith(start) for word in words))
+
+    return lambda name: set().union(*map(found_in, name.split())).issuperset(typed)

@@ -14,7 +14,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 from marshmallow.validate import Length
-from sqlalchemy import ColumnElement, Row, Select, select
+from sqlalchemy import ColumnElement, Row, Select, String, cast, select
 from sqlalchemy.orm import Session
 
 from infra.core.chunks import in_chunks
@@ -31,7 +31,7 @@ from services.membership.member_details.name_index import (
     NameWord,
     ProspectNameWord,
 )
-from services.membership.member_details.name_words import matches_name, typed_words
+from services.membership.member_details.name_words import name_matcher, typed_words
 from services.membership.member_details.queries import shown_to_caller_condition
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, ShownMemberResponse
@@ -197,7 +197,9 @@ def _search(
     request: PersonSearchRequest,
     *conditions: ColumnElement[bool],
 ) -> list[Person]:
-    query = select(model.id, model.personal).where(*conditions).order_by(model.id)
+    # Most candidates are discarded, so their ids are read as text, which is quicker.
+    id_text = cast(model.id, String).label("id_text")
+    query = select(id_text, model.personal).where(*conditions).order_by(model.id)
     if request.phone:
         query = query.where(model.phone_index == vault.index("phone", request.phone))
     if request.email:
@@ -205,23 +207,24 @@ def _search(
     typed = typed_words(request.name or "")
     query = query.where(*possible_name_conditions(vault, model, typed))
     # The index only holds word prefixes, so confirm each candidate against the decrypted name.
+    matches = name_matcher(typed)
     ids = (
-        row.id
-        for row in _read_candidates(session, model, query)
-        if matches_name(vault.decrypt(row.personal).get("name") or "", typed)
+        UUID(person_id)
+        for person_id, personal in _read_candidates(session, model, query)
+        if matches(vault.decrypt(personal).get("name") or "")
     )
     hits = select(model).where(model.id.in_(list(islice(ids, MAX_FOUND + 1))))
     return list(session.scalars(hits.order_by(model.id)))
 
 
 def _read_candidates(
-    session: Session, model: type[Person], query: Select[UUID, Any]
-) -> Iterator[Row[UUID, Any]]:
+    session: Session, model: type[Person], query: Select[str, Any]
+) -> Iterator[Row[str, Any]]:
     """Yield the rows of a query that is sorted by id. The first part often has enough matches."""
     first_part = session.execute(query.limit(CANDIDATES_PER_PART)).all()
     yield from first_part
     if len(first_part) == CANDIDATES_PER_PART:
-        others = session.execute(query.where(model.id > first_part[-1].id)).all()
+        others = session.execute(query.where(model.id > UUID(first_part[-1].id_text))).all()
         # `in_chunks` lets other requests run between the chunks.
         for part in in_chunks(others, CANDIDATES_PER_PART):
             yield from part

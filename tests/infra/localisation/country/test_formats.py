@@ -8,7 +8,7 @@ from infra.localisation.country.countries import find_country
 from infra.localisation.country.personal_numbers import rules_of
 from infra.localisation.country.phones import describe_formats, normalise_phone
 from infra.validation.fields import Text
-from services.membership.member_details.name_words import matches_name, typed_words
+from services.membership.member_details.name_words import name_matcher, typed_words
 
 
 @pytest.mark.parametrize("start", ["0", "+46 ", "+46 0", "0046", "", "+45"])
@@ -49,7 +49,7 @@ def test_names_lose_direction_characters_but_keep_joiners() -> None:
 def test_arabic_keyboard_finds_persian_name() -> None:
     persian = "\u06a9\u0631\u06cc\u0645\u06cc"
     arabic = "\u0643\u0631\u064a\u0645\u064a"
-    assert matches_name(persian, typed_words(arabic))
+    assert name_matcher(typed_words(arabic))(persian)
 
 
 def test_countries_are_found_as_other_registers_write_them() -> None:

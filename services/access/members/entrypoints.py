@@ -31,7 +31,7 @@ class MemberEntrypoints(PersonExports):
 
     @event_handler("membership", "role_started", data_class=AppointmentData)
     @event_handler("membership", "role_ended", data_class=EndedData)
-    @event_handler("membership", "role_voided", data_class=RoleData)
+    @event_handler("membership", "role_voided", data_class=holders.VoidedData)
     @event_handler("membership", "member_erased", data_class=MemberData)
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
         """Update this service's copy of the members' roles, and then remove erased members."""

@@ -1,6 +1,7 @@
 """A copy of the register's roles and their holders."""
 
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
@@ -14,6 +15,11 @@ from infra.events.event import Event
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.programme.vocabulary import BUILT_IN_ROLES
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoidedData(RoleData):
+    still_held: bool | None = None
 
 
 class KnownRole(RolePeriod, Base):
@@ -62,7 +68,11 @@ def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]
 
     Roles that grant no permissions are stored too, as the party may later configure some for them.
     """
-    events = [event for event in events if event.data.role not in BUILT_IN_ROLES]
+    events = [
+        event
+        for event in events
+        if event.data.role not in BUILT_IN_ROLES and not _is_only_correction(event.data)
+    ]
     ids = {event.data.role_id for event in events}
     query = select(KnownRole).where(KnownRole.role_id.in_(ids)).order_by(KnownRole.role_id)
     roles = {held_role.role_id: held_role for held_role in session.scalars(query.with_for_update())}
@@ -84,6 +94,14 @@ def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]
         if data.revision == roles[key].revision and event.type != VOIDED_EVENT:
             roles[key].member_id = data.member_id
     return {member_id for member_id, _ in before - _holdings(roles.values())}
+
+
+def _is_only_correction(data: RoleData) -> bool:
+    """Whether a void will be followed by the same member's start, which replaces the earlier one.
+
+    The two can come in different batches, and the officer must not lose her links in between.
+    """
+    return isinstance(data, VoidedData) and bool(data.still_held)
 
 
 def _holdings(roles: Iterable[KnownRole]) -> set[tuple[UUID, UUID]]:

@@ -7,6 +7,7 @@ the start again with the new values. A subscriber ignores any event with an olde
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
@@ -80,11 +81,15 @@ def void_role(session: Session, held_role: HeldRole) -> Updated[HeldRole]:
 def correcting_role(session: Session, held_role: HeldRole) -> Iterator[None]:
     """Publish the events for a correction made to a role in the `with` block.
 
-    RoleVoided is published before the block. The start and end events are published again
-    after the block, unless the role is now voided. The caller must hold the row lock on the role.
+    RoleVoided has the role as it was before the block. The start and end events are then published
+    again, unless the role is now voided. The caller must hold the row lock on the role.
     """
-    _publish_void(session, held_role)
+    held_role.revision = next_version(session, held_role.revision)
+    void = from_attributes(RoleVoided, held_role, role_id=held_role.id, still_held=None)
     yield
+    if held_role.ended_on is None and held_role.member_id == void.member_id:
+        void = replace(void, still_held=True)
+    outbox.append(session, void)
     _publish_again(session, held_role)
 
 
@@ -95,13 +100,8 @@ def republish_if_outdated(session: Session, held_role: HeldRole) -> None:
     older backup. The role's end would have revision 0, and subscribers would ignore it.
     """
     if held_role.ended_on is None and may_be_outdated(session, held_role.revision):
-        _publish_void(session, held_role)
-        _publish_again(session, held_role)
-
-
-def _publish_void(session: Session, held_role: HeldRole) -> None:
-    held_role.revision = next_version(session, held_role.revision)
-    outbox.append(session, from_attributes(RoleVoided, held_role, role_id=held_role.id))
+        with correcting_role(session, held_role):
+            pass
 
 
 def _publish_again(session: Session, held_role: HeldRole) -> None:

@@ -102,7 +102,8 @@ class RoleVoided(MembershipEvent, subject="role/{role_id}"):
 
     Subscribers should undo its `role_started` and `role_ended` events. If the role was corrected
     rather than removed, new events with this `revision` follow. `veteran` marks an imported role
-    that may be over six months old, as in `role_started`.
+    that may be over six months old, as in `role_started`. `still_held` is true if the member holds
+    the role after the correction, so that you need not take their access away in between.
 
     This event is published again, with a higher `revision`, at each further correction of the role.
     """
@@ -119,6 +120,7 @@ class RoleVoided(MembershipEvent, subject="role/{role_id}"):
     revision: Revision
     ended_on: date | None = None
     veteran: bool | None = None
+    still_held: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -85,3 +85,5 @@ def test_next_role_becomes_first_when_first_is_voided(database: Database, vault:
         ("role_voided", str(real.id), False),
         ("role_started", str(real.id), True),
     ]
+    still_held = [data.get("still_held") for _, data in published_events(database)]
+    assert still_held == [None, True, None]

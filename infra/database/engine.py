@@ -31,6 +31,7 @@ from infra.database.postgresql_engine import (
     create_postgresql_engine,
 )
 from infra.database.sqlite_engine import create_sqlite_engine
+from infra.tracing import sql_spans
 
 BACKGROUND = "background"
 """Set this key to leave a transaction out of the count `Database.commits`.
@@ -96,6 +97,7 @@ class Database:
         else:
             self.engine = create_postgresql_engine(url, service)
             self._semaphore = FairSemaphore(MAX_TRANSACTIONS, POOL_TIMEOUT_SECONDS)
+        sql_spans.install(self.engine)
         self.commits = 0
         """The number of transactions this process has committed, excluding background ones."""
         self.written_at = time.monotonic()

@@ -11,6 +11,8 @@ from threading import Event, Lock
 
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
+from infra import tracing
+
 
 class FairSemaphore:
     """Admits up to `limit` threads at a time. Others wait at most `timeout` seconds."""
@@ -42,8 +44,9 @@ class FairSemaphore:
             admitted = Event()
             self._waiting.append(admitted)
         try:
-            if not admitted.wait(self._timeout):
-                raise PoolTimeout("too many transactions at once")
+            with tracing.finishing(tracing.start_step("wait for turn", "INTERNAL")):
+                if not admitted.wait(self._timeout):
+                    raise PoolTimeout("too many transactions at once")
         except BaseException:
             self._give_up(admitted)
             raise

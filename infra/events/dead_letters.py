@@ -79,7 +79,10 @@ class DeadLetter(Base):
         fields: dict[str, object] = {"subscription": self.subscription, "type": self.type}
         if event := self.event():
             fields |= trace_fields(
-                event.correlation_id, event_id=str(event.id), dead_letter=str(self.id)
+                event.correlation_id,
+                event.traceparent,
+                event_id=str(event.id),
+                dead_letter=str(self.id),
             )
         return fields
 

@@ -7,6 +7,7 @@ from typing import Any
 
 import structlog
 
+from infra import tracing
 from infra.core.errors import DecodeError
 from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event
@@ -48,7 +49,15 @@ def record_batch(
         recent_ids = [event.correlation_id for event in events if event.time >= since]
         # A line has room for only so many ids. The lines' counts add up to `total`.
         for count, ids in split_into_lines(recent_ids, total=len(events)):
-            log.info("events_handled", type=event_type, count=count, **batch, correlation_ids=ids)
+            traces = tracing.log_fields(e.traceparent for e in events if e.correlation_id in ids)
+            log.info(
+                "events_handled",
+                type=event_type,
+                count=count,
+                **batch,
+                correlation_ids=ids,
+                **traces,
+            )
 
 
 def record_dead_letter(dead_letter: DeadLetter, error: Exception) -> None:

@@ -16,6 +16,7 @@ from sqlalchemy import String, Table, Text, delete, func, insert, select, text, 
 from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 
+from infra import tracing
 from infra.core.errors import TooLarge
 from infra.core.ids import new_id
 from infra.database import Base, BigKey, UtcDateTime, insert_all, partitions
@@ -26,7 +27,7 @@ from infra.events.feed_table import FEED, HEAD, add_checkpoint_if_due
 from infra.formats import json
 from infra.localisation import clock
 from infra.observability import record_log
-from infra.observability.correlation_ids import split_into_lines
+from infra.observability.correlation_ids import IDS_PER_LINE
 from infra.security import context
 from infra.security.context import NOTHING, Context
 
@@ -35,9 +36,9 @@ log = structlog.get_logger(__name__)
 APPENDED = "events_appended"
 """The `session.info` key for the events that a transaction has appended.
 
-Each `append` adds a pair of its savepoint, if any, and a list of (event, origin). The origin holds
-the correlation id of the request or event behind it. After the commit, these events are logged, and
-the relay is woken if there are any.
+Each `append` adds a pair of its savepoint, if any, and a list of (event, origin, event id). The
+origin holds the correlation id of the request or event behind it. After the commit, these events
+are logged, and the relay is woken if there are any.
 """
 
 SEQUENCED = "positions_given"
@@ -99,9 +100,11 @@ def append_all(
     with_origins = [(event, _origin(cause)) for event, cause in events]
     if not with_origins:
         return
-    insert_all(session, OutboxRow, [_row(event, origin, now) for event, origin in with_origins])
+    rows = [_row(event, origin, now) for event, origin in with_origins]
+    insert_all(session, OutboxRow, rows)
+    appended = [(*pair, row["event_id"]) for pair, row in zip(with_origins, rows, strict=True)]
     savepoint = session.get_nested_transaction()
-    session.info.setdefault(APPENDED, []).append((savepoint, with_origins))
+    session.info.setdefault(APPENDED, []).append((savepoint, appended))
 
 
 @listens_for(Session, "after_soft_rollback")
@@ -132,16 +135,30 @@ def _is_within(savepoint: SessionTransaction | None, outer: SessionTransaction) 
 def _log_committed(session: Session) -> None:
     if APPENDED not in session.info or session.in_nested_transaction():
         return
-    ids_by_class: dict[type[DomainEvent], list[str | None]] = defaultdict(list)
-    for _savepoint, with_origins in session.info[APPENDED]:
-        record_log.note(event.log_record() for event, _ in with_origins)
-        for event, origin in with_origins:
+    by_class: dict[type[DomainEvent], list[tuple[Context, UUID]]] = defaultdict(list)
+    for _savepoint, appended in session.info[APPENDED]:
+        record_log.note(event.log_record() for event, _, _ in appended)
+        for event, origin, event_id in appended:
             if not event.event_anonymous:
-                ids_by_class[type(event)].append(origin.correlation_id)
-    for cls, all_ids in ids_by_class.items():
+                by_class[type(event)].append((origin, event_id))
+    for cls, events in by_class.items():
         # A log line has room for only so many ids, so a large transaction takes several lines.
-        for count, ids in split_into_lines(all_ids, total=len(all_ids)):
-            log.info("events_committed", type=cls.type(), count=count, correlation_ids=ids)
+        for start in range(0, len(events), IDS_PER_LINE):
+            _log_events(cls.type(), events[start : start + IDS_PER_LINE])
+
+
+def _log_events(event_type: str, events: list[tuple[Context, UUID]]) -> None:
+    by_request: dict[str, list[UUID]] = defaultdict(list)
+    for origin, event_id in events:
+        by_request[origin.correlation_id or str(event_id)].append(event_id)
+    log.info(
+        "events_committed",
+        type=event_type,
+        count=len(events),
+        correlation_ids=list(by_request),
+        event_ids=list(by_request.values()),
+        **tracing.log_fields(origin.traceparent for origin, _ in events),
+    )
 
 
 def sequence(session: Session, limit: int = 1000) -> int:

@@ -228,7 +228,8 @@ class Subscription:
                 if dead_letter is None:
                     return
                 event = self._decode_again(dead_letter)
-                new = self._handle_new(session, [event])
+                with spans.handling(self.name, [event]) as traced:
+                    new = self._handle_new(session, traced)
                 session.delete(dead_letter)
         except Exception as error:
             if is_outage(error):

@@ -3,18 +3,25 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from infra.security.context import REQUEST_ID
+from infra import tracing
+from infra.security.context import valid_request_id
 
 IDS_PER_LINE = 100
 
 
-def trace_fields(correlation_id: object, **identifiers: object) -> dict[str, object]:
+def trace_fields(
+    correlation_id: object, traceparent: object = None, **identifiers: object
+) -> dict[str, object]:
     """Return the log fields that identify one event, or none if it has no valid correlation id.
 
     An anonymous event has no correlation id, and the log must not say when it came.
     """
-    if isinstance(correlation_id, str) and REQUEST_ID.match(correlation_id):
-        return {**identifiers, "correlation_ids": [correlation_id]}
+    if valid_request_id(correlation_id):
+        return {
+            **identifiers,
+            "correlation_ids": [correlation_id],
+            **tracing.log_fields([traceparent]),
+        }
     return {}
 
 

@@ -1,8 +1,8 @@
 """Logs: one JSON line per event, or readable text on a terminal. They hold no personal data.
 
 Every line has timestamp, level, event, service and replica. Lines of a request or an event also
-have its correlation_id, causation_id, caller and caller_unit. Each event is explained in
-samtal/monitoring/log_events.csv.
+have its correlation_id, causation_id, caller and caller_unit, and its trace_id if tracing is on.
+Each event is explained in samtal/monitoring/log_events.csv.
 """
 
 import sys
@@ -15,6 +15,7 @@ import structlog
 from structlog.dev import ConsoleRenderer
 from structlog.processors import ExceptionRenderer, JSONRenderer
 
+from infra import tracing
 from infra.localisation import clock
 from infra.observability import library_output, telemetry
 from infra.observability.error_text import format_traceback
@@ -78,6 +79,7 @@ def _add_context(
         "service": about.service or service,
         "replica": replica,
         "correlation_id": about.correlation_id,
+        "trace_id": tracing.trace_id(about.traceparent),
         "causation_id": about.causation_id,
         "caller": about.logged_as,
         "caller_unit": about.unit,

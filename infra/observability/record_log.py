@@ -39,6 +39,8 @@ class Record:
     """The error code of a refusal."""
     counter: str | None = None
     """The key of a counter report's counter."""
+    corrects: UUID | None = None
+    """The id of the voided report that this one replaces."""
 
     def ended_by(self, error: Exception) -> "Record":
         if not isinstance(error, Problem):
@@ -59,6 +61,7 @@ class Group(NamedTuple):
     code: str | None
     unit: str | None
     day: date | None
+    corrects: UUID | None
 
 
 @dataclass
@@ -125,7 +128,15 @@ def log_refusal(describe: DescribeSent, sent: Mapping[str, Any], error: Exceptio
 
 
 def _group_of(record: Record) -> Group:
-    return Group(record.kind, record.counter, record.outcome, record.code, record.unit, record.day)
+    return Group(
+        record.kind,
+        record.counter,
+        record.outcome,
+        record.code,
+        record.unit,
+        record.day,
+        record.corrects,
+    )
 
 
 def _write_one(record: Record) -> None:

@@ -149,6 +149,7 @@ class CallerProvider(DependencyProvider):
             client=data.get("client"),
             is_stable_operation=route is not None and route.in_stable_api,
             keyed_write=data.get("keyed_write"),
+            span=data.get("span"),
         )
         caller = data.get("caller")
         if caller is None:

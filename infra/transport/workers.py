@@ -72,7 +72,11 @@ def run_worker(
     """Run the entrypoint's method in a nameko worker. Returns its result, or raises its error."""
     about = context.current()
     finished = eventlet.Event()
-    context_data |= {"correlation_id": about.correlation_id, "traceparent": about.traceparent}
+    context_data |= {
+        "correlation_id": about.correlation_id,
+        "traceparent": about.traceparent,
+        "span": about.span,
+    }
 
     def handle_result(_worker_ctx: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
         finished.send(result, exc_info)

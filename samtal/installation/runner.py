@@ -23,11 +23,12 @@ import structlog  # noqa: E402
 from eventlet.support import greendns  # noqa: E402
 from nameko.containers import ServiceContainer  # noqa: E402
 
+from infra import tracing  # noqa: E402
 from infra.config import Config  # noqa: E402
 from infra.core.errors import ConfigError, DeclarationConflict  # noqa: E402
 from infra.core.version import FORMAT, version  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
-from infra.observability import logging, outage_tracker, outages, telemetry, tracing  # noqa: E402
+from infra.observability import logging, outage_tracker, outages, telemetry  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.service.requirements import check_requirements  # noqa: E402
 from infra.transport.workers import container_config  # noqa: E402

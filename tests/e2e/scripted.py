@@ -47,6 +47,15 @@ def start(
     return running
 
 
+def start_traced(
+    home: Path, services: Sequence[str], env: Mapping[str, str], ports: Mapping[str, int] | None
+) -> tuple[ServiceProcess, Path]:
+    """Start services with tracing. Also returns the file that gets their spans when they stop."""
+    file = home / f"{services[0]}.spans"
+    script = [str(process.PROJECT / "tests/support/traced.py"), str(file)]
+    return start(script, services, home, env, ports), file
+
+
 if __name__ == "__main__":
     with patch(sys.argv.pop(1), float(sys.argv.pop(1))):
         main()

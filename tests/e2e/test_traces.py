@@ -14,16 +14,16 @@ import pytest
 import requests
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
+from infra import tracing
 from infra.config import SERVICES
 from infra.core.errors import ConfigError
-from infra.observability import tracing
 from tests.conftest import System
-from tests.e2e import scripted
+from tests.e2e.scripted import start_traced
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
-from tests.support import fork_server, process
+from tests.support import fork_server
 from tests.support.databases import clone_all_databases, copy_empty_file
-from tests.support.process import ServiceProcess, eventually
+from tests.support.process import eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
@@ -44,14 +44,6 @@ class Traced:
             assert running.stop() == 0
         spans = [span for file in self.files for span in json.loads(file.read_text("utf-8"))]
         return [span for span in spans if span["trace"] == TRACE]
-
-
-def start_traced(
-    home: Path, services: list[str], env: dict[str, str], ports: Any
-) -> tuple[ServiceProcess, Path]:
-    file = home / f"{services[0]}.spans"
-    script = [str(process.PROJECT / "tests/support/traced.py"), str(file)]
-    return scripted.start(script, services, home, env, ports), file
 
 
 @pytest.fixture
@@ -115,8 +107,11 @@ def test_one_request_produces_one_trace_across_all_services(
     [first] = [span for span in spans if span["parent"] == CALLER]
     assert first["name"] == "POST /units"
     assert first["kind"] == "SERVER"
-    assert first["attributes"] == {"http.response.status_code": 201}
-    below = {(span["service"], span["name"]) for span in spans if span["parent"] == first["id"]}
+    assert first["attributes"] == {"http.response.status_code": 201, "samtal.request_id": TRACE}
+    children = [span for span in spans if span["parent"] == first["id"]]
+    assert {"INSERT outbox", "COMMIT"} <= {span["name"] for span in children}
+    of_events = [span for span in children if span["kind"] in ("PRODUCER", "CONSUMER")]
+    below = {(span["service"], span["name"]) for span in of_events}
     handled = {(f"samtal-{n}", "handle membership.unit_registered.v1") for n in SERVICES[1:]}
     published = {("samtal-membership", "publish unit_registered")} if mode == "real" else set()
     assert below == handled | published

@@ -13,7 +13,7 @@ from typing import Any
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
-from infra.observability import tracing
+from infra import tracing
 from infra.config import SERVICES
 from samtal.main import main
 
@@ -28,6 +28,9 @@ def span_as_json(span: Any) -> dict[str, Any]:
         "id": f"{span.context.span_id:016x}",
         "parent": f"{span.parent.span_id:016x}" if span.parent else None,
         "attributes": dict(span.attributes),
+        "start": span.start_time,
+        "end": span.end_time,
+        "export": span.to_json(),
     }
 
 

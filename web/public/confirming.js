@@ -64,7 +64,6 @@ const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.d
  * @typedef {object} Submission
  * @property {string} token
  * @property {string} [email] Missing if the form was sent from another tab or device.
- * @property {string} [requestId] A joiner's confirmation repeats this id, so that the log connects the two requests.
  */
 
 /**
@@ -151,14 +150,13 @@ forms.join = async (form) => {
   const request = buildJoiningRequest(form);
   const { name, email, phone, unit } = request;
   const body = withToken(request);
-  const requestId = newId();
   try {
     /** @type {Membership["JoiningResponse"]} */
-    const response = await callApi("/membership/joining", body, { "X-Request-Id": requestId });
+    const response = await callApi("/membership/joining", body);
     rememberVisitor({ name, email, phone });
     // The response is the same for members and strangers, so that it does not reveal who is a member already.
     if (response.is_confirmed) thankJoiner(STEP.resultByMail, unit);
-    else askForCode({ token: body.token, email, requestId });
+    else askForCode({ token: body.token, email });
   } catch (error) {
     if (!hasErrorCode(error, "too_young")) throw error;
     await showTooYoung(unit);
@@ -218,12 +216,11 @@ function rememberConfirmed(confirmed) {
 /**
  * @param {{token: string, code: string, form_id?: string}} confirmation
  * @param {string} email
- * @param {string} [requestId]
  */
-async function sendConfirmation(confirmation, email, requestId = newId()) {
+async function sendConfirmation(confirmation, email) {
   const response = isPetition
     ? await callApi("/membership/signatures/confirm", confirmation)
-    : await callApi("/membership/joining/confirm", { ...confirmation, email }, { "X-Request-Id": requestId });
+    : await callApi("/membership/joining/confirm", { ...confirmation, email });
   const hasJoined = response.status === "joined";
   if (hasJoined) offerOwnPages(confirmation.token);
   pending.write(null);
@@ -245,7 +242,7 @@ forms.code = (form) => {
   const submission = pending.read(); // Null if it has expired.
   const token = submission?.token ?? newId();
   const email = submission?.email ?? textOf(form, "email");
-  return sendConfirmation({ token, code: codeDigitsOf(form) }, email, submission?.requestId);
+  return sendConfirmation({ token, code: codeDigitsOf(form) }, email);
 };
 
 // For a visitor who has sent the form from another tab or device. The step then asks for the e-mail address too.

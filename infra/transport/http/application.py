@@ -12,8 +12,9 @@ from eventlet import sleep
 from werkzeug.routing import Map
 from werkzeug.wrappers import Request, Response
 
+from infra import tracing
 from infra.core.errors import Problem
-from infra.observability import outages, route_outcomes, telemetry, tracing
+from infra.observability import outages, route_outcomes, telemetry
 from infra.observability.refusals import describe_refusal
 from infra.security import context
 from infra.security.context import Context, use_context
@@ -55,7 +56,8 @@ class Application:
         # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
         request.path_values = path_values  # type: ignore[attr-defined]
-        request_context = self._context_of(environ, endpoint)
+        request_context = self._context_of(environ, endpoint, span)
+        tracing.describe(span, request_context.correlation_id)
         with use_context(request_context):
             response, refusal = self._handle(request, endpoint)
             seconds = time.perf_counter() - started
@@ -65,16 +67,20 @@ class Application:
         if endpoint.logs_only_failures and response.status_code >= 400:
             # Such a route is traced only if it fails, so its span is started now and backdated.
             span = self._start_span(environ, endpoint, seconds_ago=seconds)
-        tracing.finish(span, {"http.response.status_code": response.status_code})
+            tracing.describe(span, request_context.correlation_id)
+        if span is not None:
+            _finish_span(span, response.status_code)
         _add_common_headers(response, request_context.correlation_id)
         return response(environ, start_response)
 
-    def _context_of(self, environ: WSGIEnvironment, endpoint: Any) -> Context:
+    def _context_of(self, environ: WSGIEnvironment, endpoint: Any, span: tracing.Span) -> Context:
         """Return the context for the request's log lines and events. An untraced one has no ids."""
         if endpoint.untraced:
             return Context(service=self._service)
         request_id = environ.get("HTTP_X_REQUEST_ID")
-        return context.from_request(self._service, request_id, environ.get("HTTP_TRACEPARENT"))
+        return context.from_request(
+            self._service, request_id, environ.get("HTTP_TRACEPARENT"), span
+        )
 
     def _handle(self, request: Request, endpoint: Any) -> tuple[Response, dict[str, Any]]:
         """Return the response, and the log fields that say why, if the request was refused."""
@@ -140,6 +146,13 @@ class Application:
         else:
             # Repeated warnings are aggregated, so an outage does not flood the log.
             log.warning("request_answered", **fields, ms=round(seconds * 1000, 2))
+
+
+def _finish_span(span: tracing.Span, status: int) -> None:
+    tracing.describe(span, attributes={tracing.HTTP_STATUS: status})
+    if status >= 500:
+        tracing.fail(span, str(status))
+    tracing.finish(span)
 
 
 def _method_of(environ: WSGIEnvironment) -> str:

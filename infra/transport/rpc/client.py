@@ -14,6 +14,7 @@ from marshmallow import ValidationError
 from nameko.exceptions import BadRequest, RemoteError, deserialize
 from nameko.extensions import DependencyProvider
 
+from infra import tracing
 from infra.config import SERVICES
 from infra.contracts.call import Call, CallFailed, Request, Response
 from infra.core.errors import PROBLEMS, Conflict, Problem, Unavailable
@@ -30,7 +31,7 @@ from infra.validation.schema import dump, schema_of
 
 log = structlog.get_logger(__name__)
 
-LOCAL_CONTEXT_KEYS = ("caller", "client", "pause")
+LOCAL_CONTEXT_KEYS = ("caller", "client", "pause", "span")
 """The keys of a worker's context data that hold Python objects, which a call does not pass on."""
 
 Name = TypeVar("Name", bound=str)
@@ -123,8 +124,9 @@ class RpcClient(DependencyProvider):
         unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
         caller = self.container.service_name
         outage = outages.calls(caller, service)
+        span = tracing.start_step(f"call {service}.{method}")
         try:
-            with eventlet.Timeout(self._timeout_seconds, unavailable):
+            with tracing.finishing(span), eventlet.Timeout(self._timeout_seconds, unavailable):
                 reply = json.loads(self._send(service, method, payload, headers))
         except (Unavailable, *AMQP_ERRORS) as error:
             broker_down = not self.resources.settings.embedded and isinstance(error, OSError)

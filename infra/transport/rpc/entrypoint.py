@@ -10,9 +10,10 @@ from marshmallow import ValidationError
 from nameko.exceptions import IncorrectSignature, MalformedRequest
 from nameko.extensions import Entrypoint
 
+from infra import tracing
 from infra.core.errors import Malformed, Problem, Unauthorized, invalid
 from infra.formats import json
-from infra.observability import outages, route_outcomes, telemetry, tracing
+from infra.observability import outages, route_outcomes, telemetry
 from infra.security import context
 from infra.transport.api.admission import Admission
 from infra.transport.api.declaration import (
@@ -73,7 +74,10 @@ class RpcEntrypoint(Entrypoint):
         parent = headers.get("nameko.traceparent")
         span = None if self.route.logs_only_failures else self._start_span(parent)
         request_id = headers.get("nameko.correlation_id")
-        call_context = context.from_request(service, request_id, tracing.header(span) or parent)
+        call_context = context.from_request(
+            service, request_id, tracing.header(span) or parent, span
+        )
+        tracing.describe(span, call_context.correlation_id)
         operation = f"RPC {self.method_name}"
         started = time.perf_counter()
         with context.use_context(call_context):
@@ -86,6 +90,8 @@ class RpcEntrypoint(Entrypoint):
                 if self.route.logs_only_failures:
                     # Such a call is traced only if it fails, so its span is backdated.
                     span = self._start_span(parent, seconds_ago=seconds)
+                    tracing.describe(span, call_context.correlation_id)
+                tracing.fail(span, type(error).__name__)
                 tracing.finish(span)
                 self._record_failure(error, seconds)
                 raise error from None

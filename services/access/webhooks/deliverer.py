@@ -22,9 +22,11 @@ import structlog
 from cryptography.fernet import InvalidToken
 from sqlalchemy import select
 
+from infra import tracing
 from infra.core.concurrency import time_limit
 from infra.core.ids import new_id
 from infra.database import DATABASE_ERRORS, Database
+from infra.events import spans
 from infra.events.event import type_of
 from infra.events.feed import Feed
 from infra.events.feed_table import Entry
@@ -226,7 +228,19 @@ class Deliverer:
             )
 
     def _send(self, sender: Sender, webhook: Webhook, entry: Entry) -> int:
-        return sender.send(webhook.url, webhook.content_type, self._secrets(webhook), entry)
+        # The span names the webhook and not its URL, whose path or query may be a secret.
+        name = f"POST webhook {webhook.name}"
+        span = spans.start_sending(self._database.service, name, "CLIENT", entry)
+        with tracing.finishing(span):
+            try:
+                status = sender.send(
+                    webhook.url, webhook.content_type, self._secrets(webhook), entry
+                )
+            except SendFailed as error:
+                tracing.describe(span, attributes={tracing.HTTP_STATUS: error.status})
+                raise
+            tracing.describe(span, attributes={tracing.HTTP_STATUS: status})
+            return status
 
     def _secrets(self, webhook: Webhook) -> signing_secrets.SigningSecrets:
         try:
@@ -288,8 +302,10 @@ def _log_delivery(key: Key, entry: Entry, status: int) -> None:
 
 def _identify_in_log(key: Key, entry: Entry) -> dict[str, object]:
     """Return the log fields that identify an event. An anonymous event gets none."""
+    envelope = orjson.loads(entry.body)
     return trace_fields(
-        orjson.loads(entry.body).get("correlationid"),
+        envelope.get("correlationid"),
+        envelope.get("traceparent"),
         type=type_of(key.source, entry.name),
         event_id=str(entry.event_id),
         position=entry.position,

@@ -1,4 +1,4 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 from uuid import UUID
@@ -36,7 +36,7 @@ class ConversationLogged(ConversationEvent, subject="conversation/{conversation_
     corrects: UUID | None = None
 
     def log_record(self) -> Record:
-        return self._as_record("counted")
+        return replace(self._as_record("counted"), corrects=self.corrects)
 
 
 @dataclass(frozen=True, kw_only=True)

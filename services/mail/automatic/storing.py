@@ -14,6 +14,7 @@ from infra.database import insert_ignore
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.merges import follow_merges
 from infra.events.event import Event
+from infra.security.context import valid_traceparent
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message, new_message
 from services.mail.preferences.preferences import MergedPerson, lock_preferences
@@ -23,7 +24,11 @@ from services.mail.sending.queueing import new_delivery
 def message_for(event: Event[object], **columns: Any) -> Message:
     """Build a message that `event` caused. It gets the event's id, unless `columns` has an id."""
     columns.setdefault("id", event.id)
-    return new_message(correlation_id=event.correlation_id, **columns)
+    return new_message(
+        correlation_id=event.correlation_id,
+        traceparent=valid_traceparent(event.traceparent),
+        **columns,
+    )
 
 
 def lock_and_follow_merges(session: Session, person_ids: Collection[UUID]) -> list[UUID]:

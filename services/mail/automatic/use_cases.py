@@ -38,7 +38,6 @@ from services.mail.messages.models import (
     Message,
     automatic_id,
     event_cutoff,
-    new_message,
 )
 from services.mail.texts import kinds
 from services.mail.texts.kind_types import Kind, PersonKind, RecordMailKind
@@ -168,10 +167,10 @@ def queue_requested_mail(session: Session, event: Event[MailRequest]) -> None:
 def invite_panel(session: Session, event: Event[DrawData]) -> None:
     """Queue the member panel's survey to the random sample of members that has been drawn."""
     draw = event.data
-    message = new_message(
-        AudienceRequest(units=[ROOT], draw_id=draw.draw_id),
+    message = message_for(
+        event,
+        audience=AudienceRequest(units=[ROOT], draw_id=draw.draw_id),
         id=draw.draw_id,
-        correlation_id=event.correlation_id,
         kind=kinds.PANEL.name,
         source=event.source,
         about_id=draw.wave_id,
@@ -189,10 +188,10 @@ def queue_board_answer(session: Session, event: Event[BoardAnswerData]) -> None:
         confirmed_by=answer.opened_at,
         in_units_since=clock.day_of(answer.opened_at),
     )
-    message = new_message(
-        audience,
+    message = message_for(
+        event,
+        audience=audience,
         id=automatic_id(answer.consultation_id, "board answer"),
-        correlation_id=event.correlation_id,
         kind=kinds.BOARD_ANSWER.name,
         source=event.source,
         about_id=answer.consultation_id,

@@ -68,6 +68,7 @@ class Message(Replayable):
     # Each attachment's name and size. `encoded_files` has their MIME parts.
     files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))
     correlation_id: Mapped[str | None] = mapped_column(String(64))
+    traceparent: Mapped[str | None] = mapped_column(String(55))
     encoded_files: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
 
     @property
@@ -102,6 +103,7 @@ def new_message(audience: AudienceRequest | None = None, **values: Any) -> Messa
         "created_at": now,
         "due_at": now,
         "correlation_id": context.current().correlation_id,
+        "traceparent": context.current().traceparent,
     }
     return Message(**(defaults | values))
 

@@ -1,6 +1,7 @@
 """What the stages of sending pass to each other: a batch, with one attempt for each delivery."""
 
-from dataclasses import dataclass
+import time
+from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import NamedTuple
 from uuid import UUID
@@ -8,6 +9,7 @@ from uuid import UUID
 from infra.contracts.recipients import Recipient
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
+from services.mail.messages.priorities import CODE
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.transports import Outcome
 from services.mail.texts.contents import Content
@@ -73,6 +75,11 @@ class Attempt:
         return None
 
     @property
+    def is_logged(self) -> bool:
+        """A line or a span about a sign-in code would reveal that the address is a member's."""
+        return self.delivery.priority != CODE
+
+    @property
     def may_have_left(self) -> bool:
         return self.has_begun and not isinstance(self.result, Refusal)
 
@@ -101,6 +108,8 @@ class Batch:
     attempts: list[Attempt]
     relay: RelayState
     reservation_id: UUID | None
+    claimed_at: float = field(default_factory=time.monotonic)
+    is_server_down: bool = False
 
     @property
     def has_progressed(self) -> bool:

@@ -10,11 +10,13 @@
 Whatever is stored is also noted in `attempt.recorded`, from which `close_batch` writes the log.
 """
 
+import time
 from collections import Counter, defaultdict
 from uuid import UUID
 
 import structlog
 
+from infra import tracing
 from infra.config import Config
 from infra.database import Database
 from services.mail.messages import course_offers, deliveries
@@ -114,7 +116,7 @@ def _record_failure(
 
 def close_batch(settings: Config, database: Database, batch: Batch) -> None:
     """Log the results, requeue the untried deliveries, and give back the unused quota."""
-    _log_outcomes(batch.attempts)
+    _log_outcomes(batch)
     untried_ids = [attempt.delivery.id for attempt in batch.attempts if attempt.result is None]
     if untried_ids:
         with database.transaction() as session:
@@ -125,16 +127,30 @@ def close_batch(settings: Config, database: Database, batch: Batch) -> None:
             quota.record_use(session, settings.mail.quota, batch.reservation_id, used)
 
 
-def _log_outcomes(attempts: list[Attempt]) -> None:
+def _outcome_to_log(batch: Batch, attempt: Attempt) -> Outcome | None:
+    """Return what was stored, or else the fault that keeps the delivery waiting, if any."""
+    if attempt.result is Skipped.POSTPONED:
+        return Outcome("waiting", "lookup_failed")
+    if attempt.result is None and batch.is_server_down:
+        return Outcome("waiting", "server_down")
+    return attempt.recorded
+
+
+def _log_outcomes(batch: Batch) -> None:
     """Log one line for each message and outcome."""
-    # A line about a sign-in code would reveal that the typed e-mail address is a member's.
     counts = Counter(
-        (attempt.message, attempt.recorded)
-        for attempt in attempts
-        if attempt.recorded and attempt.delivery.priority != CODE
+        (attempt.message, outcome)
+        for attempt in batch.attempts
+        if attempt.is_logged and (outcome := _outcome_to_log(batch, attempt))
     )
+    ms = round((time.monotonic() - batch.claimed_at) * 1000, 2)
     for (message, (state, reason)), count in counts.items():
-        about = {"kind": message.kind, "correlation_id": message.correlation_id}
+        about = {
+            "kind": message.kind,
+            "correlation_id": message.correlation_id,
+            "trace_id": tracing.trace_id(message.traceparent),
+            "ms": ms,
+        }
         if state == "sent":
             log.info("mail_sent", **about, count=count, reason=reason)
         elif state == "waiting":

@@ -24,6 +24,7 @@ from infra.programme.tree import ROOT, Tree
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.codes import invalidate_codes
+from services.membership.joining.applications.decisions import log_decision
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.likely_members import find_similar_names
 from services.membership.joining.applications.limits import has_too_many_new_memberships
@@ -99,6 +100,7 @@ def confirm_form(
         application.set_status("joined")
     elif not _needs_registrar(session, tree, vault, application):
         _join_at_once(session, tree, vault, application)
+    log_decision(session, application)
     return application
 
 
@@ -172,6 +174,7 @@ def approve(session: Session, tree: Tree, vault: Vault, application: Application
         _readmit(session, tree, vault, application, known.member_id)
     # In the remaining case, the applicant is already a member, and only the status changes.
     application.set_status("joined")
+    log_decision(session, application)
 
 
 def _admit(

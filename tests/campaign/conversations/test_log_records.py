@@ -79,6 +79,22 @@ def test_correction_has_both_reports(embedded: System) -> None:
     assert [total["report_ids"] for total in totals] == [[mistake["id"]], [replacement["id"]]]
 
 
+def test_corrected_report_leads_to_its_replacements(embedded: System) -> None:
+    first, second, third = report(unit="1281"), report(), report(unit="1282")
+    post(embedded, "/conversations", first)
+    post(embedded, f"/conversations/{first['id']}/correct", second)
+    post(embedded, f"/conversations/{second['id']}/correct", third)
+
+    totals = [total for line in followed(embedded, first["id"]) for total in line.get("totals", [])]
+
+    assert [(total["outcome"], total["unit"], total.get("corrects")) for total in totals] == [
+        ("voided", "1281", None),
+        ("counted", "1280", first["id"]),
+        ("voided", "1280", None),
+        ("counted", "1282", second["id"]),
+    ]
+
+
 def test_refused_correction_is_not_logged_as_a_void(embedded: System) -> None:
     mistake = report()
     replacement = report(held_on="2999-01-01")

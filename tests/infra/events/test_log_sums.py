@@ -67,7 +67,7 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
     channel.queue_bind(full, EXCHANGE, "#")
     published(database)  # Begins the epoch.
     with capture_logs() as lines:
-        # 125 requests with two events each need more than one line of correlation ids.
+        # 125 requests with two events each need more than one line of ids.
         with database.transaction() as session:
             for number in range(250):
                 with use_context(Context(f"request-{number // 2}")):
@@ -96,7 +96,8 @@ def test_committed_published_and_handled_each_add_up_to_the_number_of_events(
     }
     committed = [line for line in lines if line["event"] == "events_committed"]
     assert [(line["count"], len(line["correlation_ids"])) for line in committed] == [
-        (200, 100),
+        (100, 50),
+        (100, 50),
         (50, 25),
     ]
 

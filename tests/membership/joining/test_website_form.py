@@ -7,9 +7,11 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 from stdnum import luhn
+from structlog.testing import capture_logs
 
 from infra.core.errors import Conflict
 from infra.localisation import clock
+from infra.security.context import Context, use_context
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.joining.applications import limits
 from services.membership.joining.applications.queries import list_waiting
@@ -91,6 +93,22 @@ def test_applicant_cannot_tell_whether_number_is_in_use(
     assert mail.code is not None
     assert not mail.is_shared
     assert form.follow_link() == "waiting"
+
+
+def test_confirmation_and_approval_are_logged_with_the_forms_request(
+    session: Session, vault: Vault
+) -> None:
+    with use_context(Context("website")):
+        form = WebsiteForm(session, vault, personal_number=NUMBER)
+    with capture_logs() as lines:
+        form.follow_link()
+        form.approve()
+        assert lines == [], "nothing is logged before the commit"
+        session.commit()
+
+    links = [line for line in lines if line["event"] == "application_processed"]
+    logged = [(line["status"], line["form_request_id"]) for line in links]
+    assert logged == [("waiting", "website"), ("joined", "website")]
 
 
 def test_approval_stores_number_and_its_birth_date(session: Session, vault: Vault) -> None:

@@ -20,6 +20,7 @@ from infra.events import outbox
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree, check_open_unit
+from infra.security import context
 from infra.security.link_tokens import digest, new_token
 from services.membership.events import MailRequested
 from services.membership.joining.applications.limits import (
@@ -151,6 +152,7 @@ def _store_form(
         client_index=client_index,
         notice_version=resolve_version(session, request.notice_version),
         sent_at=clock.now(),
+        request_id=context.current().correlation_id,
     )
     # `is_mailed` is true if the form got a `mailbox_index`, that is, if it was under the limit.
     application.used_proof = has_proof and application.is_mailed

@@ -59,6 +59,9 @@ class Application(MailedCode):
 
     `used_proof` is true if a proof replaced the mailed code. The browser must then not learn what
     became of the form, so `personal` is kept for the mail that tells the applicant.
+
+    `request_id` is the id of the request that sent the form. Only the log may have it, because a
+    website that found its id in a later event would learn what became of the application.
     """
 
     __tablename__ = "application"
@@ -73,6 +76,7 @@ class Application(MailedCode):
     client_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     sign_in_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     used_proof: Mapped[bool] = mapped_column(default=False)
+    request_id: Mapped[str | None] = mapped_column(String(64))
     notice_version: Mapped[int | None]
     expires_at: Mapped[datetime] = mapped_column(UtcDateTime)
 

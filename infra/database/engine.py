@@ -12,10 +12,11 @@ A transaction can set keys in the dict `session.info`, to say what should follow
 Other modules define keys of their own, and register callbacks for them with `after_commit`.
 """
 
+import sys
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import AbstractContextManager, contextmanager
 from typing import ClassVar
 from uuid import uuid4
 
@@ -27,6 +28,7 @@ from infra.database.disk_space import DiskWatch, Shortage, has_written
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.postgresql_engine import (
     MAX_TRANSACTIONS,
+    MAX_WRITERS,
     POOL_TIMEOUT_SECONDS,
     create_postgresql_engine,
 )
@@ -93,10 +95,13 @@ class Database:
         if self.is_sqlite:
             self.engine = create_sqlite_engine(url, waits_for_disk=self.waits_for_disk)
             # Writers queue here, because waiting on SQLite's own lock blocks all green threads.
-            self._semaphore = FairSemaphore(1)
+            self._writers = FairSemaphore(1)
+            self._connections = FairSemaphore(sys.maxsize)
         else:
             self.engine = create_postgresql_engine(url, service)
-            self._semaphore = FairSemaphore(MAX_TRANSACTIONS, POOL_TIMEOUT_SECONDS)
+            self._writers = FairSemaphore(MAX_WRITERS, POOL_TIMEOUT_SECONDS)
+            self._connections = FairSemaphore(MAX_TRANSACTIONS, POOL_TIMEOUT_SECONDS)
+        self._probes = FairSemaphore(1, POOL_TIMEOUT_SECONDS)
         sql_spans.install(self.engine)
         self.commits = 0
         """The number of transactions this process has committed, excluding background ones."""
@@ -112,7 +117,8 @@ class Database:
     def transaction(self) -> Iterator[Session]:
         """A transaction that commits at the end of the block, or rolls back if it raises."""
         with (
-            self._semaphore.acquire(),
+            self._writers.acquire(),
+            self._connections.acquire(),
             WriteSession(self._writer, expire_on_commit=False, info=self._info) as session,
         ):
             try:
@@ -130,11 +136,17 @@ class Database:
         for callback in callbacks:
             callback()
 
-    @contextmanager
-    def read_only(self) -> Iterator[Session]:
+    def read_only(self) -> AbstractContextManager[Session]:
         """Open a transaction for reading. It is always rolled back."""
-        waiting = nullcontext() if self.is_sqlite else self._semaphore.acquire()
-        with waiting, Session(self.engine, expire_on_commit=False) as session:
+        return self._read(self._connections)
+
+    def probe(self) -> AbstractContextManager[Session]:
+        """Like `read_only`, for a brief check of health, which must not wait for other work."""
+        return self._read(self._probes if self._connections.is_full else self._connections)
+
+    @contextmanager
+    def _read(self, slots: FairSemaphore) -> Iterator[Session]:
+        with slots.acquire(), Session(self.engine, expire_on_commit=False) as session:
             session.info[STARTED_AT] = time.monotonic()
             yield session
 
@@ -167,7 +179,7 @@ class Database:
     @property
     def waiting(self) -> int:
         """The number of transactions waiting for a connection."""
-        return self._semaphore.waiting
+        return self._writers.waiting + self._connections.waiting
 
     def close(self) -> None:
         self.engine.dispose()

@@ -14,6 +14,10 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from infra import tracing
 
 
+class AtCapacity(PoolTimeout):
+    """There is too much other work, although nothing has failed. The work can be tried again."""
+
+
 class FairSemaphore:
     """Admits up to `limit` threads at a time. Others wait at most `timeout` seconds."""
 
@@ -27,9 +31,13 @@ class FairSemaphore:
     def waiting(self) -> int:
         return len(self._waiting)
 
+    @property
+    def is_full(self) -> bool:
+        return not self._free
+
     @contextmanager
     def acquire(self) -> Iterator[None]:
-        """Hold the semaphore during the block. Raises sqlalchemy.exc.TimeoutError on timeout."""
+        """Hold the semaphore during the block. Raises AtCapacity on timeout."""
         self._enter()
         try:
             yield
@@ -46,7 +54,7 @@ class FairSemaphore:
         try:
             with tracing.finishing(tracing.start_step("wait for turn", "INTERNAL")):
                 if not admitted.wait(self._timeout):
-                    raise PoolTimeout("too many transactions at once")
+                    raise AtCapacity("too much work at once")
         except BaseException:
             self._give_up(admitted)
             raise

@@ -6,14 +6,21 @@ import re
 from sqlalchemy import Engine, create_engine, event, make_url
 from sqlalchemy.engine.interfaces import DBAPIConnection, ExceptionContext
 from sqlalchemy.exc import OperationalError
+from sqlalchemy.orm import Session
+from sqlalchemy.pool import ConnectionPoolEntry
 
 MAX_TRANSACTIONS = 20
 """The maximum number of concurrent PostgreSQL transactions (connections) per process."""
+
+MAX_WRITERS = 15
+"""How many of them may write. Writers can wait long for a lock, and must not shut out readers."""
 
 POOL_TIMEOUT_SECONDS = 10.0
 
 READ_ONLY_SQLSTATE = "25006"
 """PostgreSQL's error for a write on a standby, as during a failover."""
+
+_SPENT = "spent"
 
 SESSION_SETTINGS = {
     "idle_in_transaction_session_timeout": "15s",
@@ -36,7 +43,7 @@ reported as a lock, and not as a silent server.
 def create_postgresql_engine(url: str, service: str) -> Engine:
     engine = create_engine(
         url,
-        pool_size=MAX_TRANSACTIONS,
+        pool_size=MAX_TRANSACTIONS + 1,  # One more, for `Database.probe`.
         max_overflow=0,
         pool_timeout=POOL_TIMEOUT_SECONDS,
         pool_use_lifo=True,
@@ -58,7 +65,21 @@ def create_postgresql_engine(url: str, service: str) -> Engine:
         connection.commit()
 
     event.listen(engine, "handle_error", _disconnect_if_read_only, retval=True)
+    event.listen(engine, "checkin", _close_if_spent)
     return engine
+
+
+def close_connection_afterwards(session: Session) -> None:
+    """Keep the session's connection out of the pool, because it carries a value of megabytes.
+
+    libpq never shrinks a connection's buffers, so each would keep up to four times that size.
+    """
+    session.connection().info[_SPENT] = True
+
+
+def _close_if_spent(_connection: object, entry: ConnectionPoolEntry) -> None:
+    if entry.info.pop(_SPENT, False):
+        entry.invalidate()
 
 
 def _disconnect_if_read_only(context: ExceptionContext) -> OperationalError | None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Annotated, NamedTuple
+from typing import Annotated, ClassVar, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, String, delete, select, update
@@ -18,6 +18,8 @@ SIZES = ((1200, 630), (600, 315))
 
 MAX_IMAGE_LENGTH = 4_000_000
 """The longest upload in base64, which is a file of 3 MB. The browser shrinks larger photographs."""
+
+TOO_LARGE = "The picture is larger than 3 MB. Send a smaller picture."
 
 
 class Picture(Base):
@@ -52,8 +54,10 @@ class PictureRequest:
     Without `image`, only the alternative text of the present picture is changed.
     """
 
+    too_large: ClassVar[str] = TOO_LARGE
+
     alt: str
-    image: Annotated[str, Text(max_length=MAX_IMAGE_LENGTH)] | None = None
+    image: Annotated[str, Text(max_length=MAX_IMAGE_LENGTH, too_long=TOO_LARGE)] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

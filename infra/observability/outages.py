@@ -14,15 +14,24 @@ from collections.abc import Hashable
 from functools import cache
 
 from psycopg2.errors import LockNotAvailable, ReadOnlySqlTransaction
+from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from infra.config import is_external
 from infra.database.disk_space import Shortage
 from infra.observability.outage_tracker import Dependency, Outage, Recovery, list_down
+from infra.observability.overload import BACKGROUND_WORK, note_refusal
 from infra.observability.remedies import DISCONNECTED, STOPPED, is_compose, start_command
 
 
 class DatabaseDependency(Dependency):
     """A database, which can fail some work while other work succeeds, as when a table is locked."""
+
+    def failed(self, error: Exception, reporter: Hashable = None) -> None:
+        """Record a failure. A full pool says nothing about the database, and is no outage."""
+        if not isinstance(error, PoolTimeout):
+            super().failed(error, reporter)
+        elif not self.is_down:
+            note_refusal(self._fields["service"], BACKGROUND_WORK)
 
     def _remedy_for(self, error: Exception) -> str:
         cause = getattr(error, "orig", None)

@@ -47,6 +47,7 @@ CONNECTIONS = Gauge(
     "samtal_database_connections", "Connections with an open transaction", ["service"]
 )
 WAITING = Gauge("samtal_database_waiting", "Transactions waiting for a connection", ["service"])
+OVERLOADED = Gauge("samtal_overloaded", "1 while a lasting overload goes on", ["service"])
 LOOP_DELAY = Histogram(
     "samtal_loop_delay_seconds",
     "Delay of the event loop",

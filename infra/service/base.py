@@ -35,7 +35,7 @@ from infra.events import feed_responses, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.localisation.time_fields import DayOrInstant
-from infra.observability import outages
+from infra.observability import outages, overload
 from infra.programme.current import PROGRAMME
 from infra.programme.tree import ROOT
 from infra.security.caller import Caller
@@ -203,7 +203,7 @@ class Service(DeadLetters, UnitAccess):
     def data_cipher(self) -> Cipher:
         return Cipher(self.settings.secrets.data_keys)
 
-    @http("GET", "/health/live", scope=None, logs_only_failures=True)
+    @http("GET", "/health/live", scope=None, logs_only_failures=True, is_always_admitted=True)
     def check_live(self) -> Liveness:
         """Check that the process responds."""
         return Liveness()
@@ -215,13 +215,13 @@ class Service(DeadLetters, UnitAccess):
         The database must be migrated. If all services run in one process (embedded mode), the tree
         of units must also be loaded.
         """
-        with self.database.read_only() as session:
+        with self.database.probe() as session:
             if not migrate.is_ready(session.connection(), self.name):
                 raise Unavailable("The database is not migrated: run samtal migrate.")
             self.check_settings(self.settings, session)
         # The units come from membership's events, so the tree is incomplete until those are read.
         is_loading = self.settings.embedded and self.subscription.is_catching_up("membership")
-        with self.database.read_only() as session:
+        with self.database.probe() as session:
             unit_count = len(self.units.tree(session))
         lacks_units = self.settings.embedded and unit_count == 0
         if is_loading or lacks_units:
@@ -280,8 +280,9 @@ class Service(DeadLetters, UnitAccess):
 
     @http("GET", "/outages", "ops", logs_only_failures=True)
     def list_outages(self) -> OutagesReport:
-        """List what this process cannot use now, with the errors. This needs no database."""
-        return OutagesReport(outages=outages.list_current(self.name, self.database.shortage))
+        """List what this process cannot use now, and any overload. This needs no database."""
+        current = outages.list_current(self.name, self.database.shortage)
+        return OutagesReport(outages=current, overload=overload.describe(self.name))
 
     # Only membership makes this call, and the token that it calls with has `person:export`.
     @internal_rpc(ANY_LIST_CHANGES, "person:export")

@@ -9,7 +9,7 @@ The entrypoint describes the work in `worker_ctx.data`. Besides the ids for trac
 - `caller`: the Caller, if the request had an access token
 - `client`: the IP address, if the request had none
 - `keyed_write`: the KeyedWrite, if a system sent its write with an `Idempotency-Key`
-- `pause`: for a heavy batch request, the Pause with which it lets other batches run while it waits
+- `pause`: the Pause with which a request lets others run while it waits
 """
 
 import time

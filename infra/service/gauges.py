@@ -77,7 +77,7 @@ def read_common_gauges(
     telemetry.CONNECTIONS.labels(service).set(database.busy)
     telemetry.WAITING.labels(service).set(database.waiting)
     _reset(service, lag_report.subscription)
-    with database.read_only() as session:
+    with database.probe() as session:
         events, age = unpublished(session, publishing=publishing)
         total, exhausted = dead_letters.count(session, subscription)
     telemetry.DATABASE_UP.labels(service).set(1)

@@ -5,23 +5,22 @@ from typing import Any
 
 from eventlet import tpool
 from sqlalchemy import Select
-from sqlalchemy.exc import TimeoutError as WaitTimeout
 from sqlalchemy.orm import Session
 
-from infra.core.errors import Unavailable, invalid
+from infra.core.errors import invalid
 from infra.database import Database
 from infra.database.fair_semaphore import FairSemaphore
 from infra.domain import pictures
 from infra.domain.pictures import Owner, PictureRequest, PictureResponse
 from infra.domain.takedowns import check_not_removed
 from infra.formats.images import ImageError, convert_image
-from infra.transport.api.admission import AT_CAPACITY, HEAVY_WAIT_SECONDS
+from infra.transport.api.admission import WAIT_SECONDS
 from infra.transport.api.declaration import SMALL_BODY
 from infra.transport.api.results import RawResponse
 
 MAX_PICTURE_BODY = pictures.MAX_IMAGE_LENGTH + SMALL_BODY
 
-_CONVERSIONS = FairSemaphore(1, HEAVY_WAIT_SECONDS)
+_CONVERSIONS = FairSemaphore(1, WAIT_SECONDS)
 """One conversion runs at a time, because a decoded picture needs much memory."""
 
 
@@ -62,6 +61,4 @@ def _convert(encoded: str) -> list[bytes]:
             files: list[bytes] = tpool.execute(convert_image, file, pictures.SIZES)
     except ImageError as error:
         raise invalid("image", str(error)) from None
-    except WaitTimeout:
-        raise Unavailable(AT_CAPACITY) from None
     return files

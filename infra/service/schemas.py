@@ -6,6 +6,7 @@ from typing import Any, Literal
 from uuid import UUID
 
 from infra.observability.outage_tracker import Outage
+from infra.observability.overload import Overload
 from infra.validation.schema import UNSET
 
 
@@ -26,6 +27,7 @@ class Readiness:
 @dataclass(frozen=True, kw_only=True)
 class OutagesReport:
     outages: list[Outage]
+    overload: Overload | None
 
 
 @dataclass(frozen=True, kw_only=True)

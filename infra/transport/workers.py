@@ -21,8 +21,8 @@ SETTINGS_KEY = "SAMTAL_SETTINGS"
 MAX_WORKERS = 2000
 """The maximum number of nameko workers in one service.
 
-It allows for 500 API requests, and 500 health checks or web pages. Each API request can start one
-more worker, if it retries dead letters. That leaves 500 for event batches and background jobs.
+It is far above what is needed, because `Admission` limits the requests, and an event batch or a job
+must never wait for a worker.
 """
 
 

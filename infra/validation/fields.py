@@ -72,10 +72,15 @@ class Text(fields.String):
     """
 
     def __init__(
-        self, min_length: int = 1, max_length: int = MAX_LINE_LENGTH, **kwargs: Any
+        self,
+        min_length: int = 1,
+        max_length: int = MAX_LINE_LENGTH,
+        too_long: str | None = None,
+        **kwargs: Any,
     ) -> None:
         self._is_line = max_length <= MAX_LINE_LENGTH
-        super().__init__(validate=validate.Length(min=min_length, max=max_length), **kwargs)
+        length = validate.Length(min=min_length, max=max_length, error=too_long)
+        super().__init__(validate=length, **kwargs)
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)

@@ -19,6 +19,10 @@ MAX_DEAD_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
 SEE_OTHER_LINES = "If no other line names the cause, read the service's log."
+OVERLOAD = (
+    "has refused work {refused:,} times in {seconds} s for lack of capacity, mostly {operation}. "
+    "If one system sends that, let it slow down or send batches. Otherwise, add a replica"
+)
 JOB_PROBLEMS = {
     "retrying": "has just failed, and is retried: {error}. {advice}",
     "failing": "keeps failing, and is retried: {error}. {advice}",
@@ -28,11 +32,15 @@ JOB_PROBLEMS = {
 
 
 def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]:
-    """Yield a failure for each lasting outage of the running services, and a note for any other."""
+    """Yield a failure for each lasting outage or overload, and a note for a brief outage."""
     for service in running:
         # The other checks name a service that does not answer.
         with suppress(click.ClickException):
-            for outage in client.get_once(service, "/outages")["outages"]:
+            report = client.get_once(service, "/outages")
+            if overload := report.get("overload"):
+                text = OVERLOAD.format(**overload)
+                yield Finding(False, f"{service} overload", text, summary="overloaded")
+            for outage in report["outages"]:
                 # Most remedies say "run samtal doctor", which is no help in its own output.
                 remedy = SEE_OTHER_LINES if "doctor" in outage["remedy"] else outage["remedy"]
                 text = f"began {outage['seconds']} s ago: {outage['error'].rstrip('.')}. {remedy}"

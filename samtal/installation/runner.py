@@ -28,7 +28,7 @@ from infra.config import Config  # noqa: E402
 from infra.core.errors import ConfigError, DeclarationConflict  # noqa: E402
 from infra.core.version import FORMAT, version  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
-from infra.observability import logging, outage_tracker, outages, telemetry  # noqa: E402
+from infra.observability import logging, outage_tracker, outages, overload, telemetry  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.service.requirements import check_requirements  # noqa: E402
 from infra.transport.workers import container_config  # noqa: E402
@@ -175,6 +175,7 @@ def _watch_outages() -> None:
     while True:
         eventlet.sleep(1)
         outages.log_reminders()
+        overload.end_if_quiet()
         if outages.is_any_down():
             # A restarted container may have a new address. Docker lets us cache the old one for
             # ten minutes.

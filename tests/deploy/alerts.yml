@@ -299,3 +299,18 @@ tests:
               summary: The job expire_terms of membership keeps failing, keeps skipping a record or has stalled
               runbook: docs/operating/runbook.md#jobfails
       - {eval_time: 4m, alertname: JobFails}
+
+  - name: one replica is overloaded for a while
+    interval: 1m
+    input_series:
+      - {series: 'samtal_overloaded{service="membership", instance="a"}', values: "0 1 0"}
+      - {series: 'samtal_overloaded{service="membership", instance="b"}', values: "0x2"}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: Overloaded
+        exp_alerts:
+          - exp_labels: {severity: warning, service: membership}
+            exp_annotations:
+              summary: membership is overloaded, and keeps refusing requests
+              runbook: docs/operating/runbook.md#overloaded
+      - {eval_time: 2m, alertname: Overloaded}

@@ -94,6 +94,13 @@ groups:
           summary: "{{ $labels.service }} returns HTTP 500 for {{ $labels.route }}"
           runbook: docs/operating/runbook.md#requestsfail
 
+      - alert: Overloaded
+        expr: max by (service) (samtal_overloaded) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} is overloaded, and keeps refusing requests"
+          runbook: docs/operating/runbook.md#overloaded
+
       - alert: EventLoopBlocked
         expr: histogram_quantile(0.9, sum by (le, instance) (rate(samtal_loop_delay_seconds_bucket[5m]))) > 0.25
         for: 5m

@@ -89,6 +89,8 @@ class Route:
     """If true, requests leave no log line, trace or change log entry that could name the sender."""
     logs_only_failures: bool = False
     """If true, a successful request is logged only at debug level, and is not traced."""
+    is_always_admitted: bool = False
+    """If true, no request is queued or refused as overload, so the method must wait for nothing."""
     takes_link_token: bool = False
     """If true, a token in the URL's query can replace the access token. The handler verifies it."""
     has_parameters: bool = False
@@ -216,10 +218,10 @@ def _load_headers(cls: type[Any], headers: Mapping[str, str]) -> Any:
         raise Invalid("Some headers are wrong.", error.messages_dict) from error
 
 
-def check_size(size: int, limit: int) -> None:
+def check_size(size: int, limit: int, message: str | None = None) -> None:
     """Raise TooLarge if a body of `size` bytes exceeds the limit."""
     if size > limit:
-        raise TooLarge(f"The body is larger than {limit} bytes. Send less at a time.")
+        raise TooLarge(message or f"The body is larger than {limit} bytes. Send less at a time.")
 
 
 def parse_body(body: bytes, max_values: int) -> Any:

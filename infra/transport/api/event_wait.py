@@ -28,7 +28,7 @@ class EventWait:
     """Lets a request wait for another service's events. Each request waits at most once.
 
     `progress_in(service)` returns that service's FeedProgress, or None if the request must not
-    wait. `pause` frees the slot that a heavy request holds, and `invalidate_caches` runs after the
+    wait. `pause` frees the slot that the request holds, and `invalidate_caches` runs after the
     wait.
     """
 
@@ -55,9 +55,8 @@ class EventWait:
         if self._has_waited or progress is None:
             return False
         self._has_waited = True
-        with self._pause():
-            if not progress.wait(self._arrived_at, WAIT_SECONDS):
-                self._behind = problem.owner
+        if not self._wait(progress):
+            self._behind = problem.owner
         self._invalidate_caches()
         return True
 
@@ -69,7 +68,7 @@ class EventWait:
         """
         progress = self._progress_in(source)
         if progress is not None:
-            progress.wait(self._arrived_at, WAIT_SECONDS)
+            self._wait(progress)
             self._invalidate_caches()
 
     def require_current(self, source: str, *, even_if_down: bool = False) -> None:
@@ -79,7 +78,7 @@ class EventWait:
         service. Never call this inside a transaction.
         """
         progress = self._progress_in(source)
-        if progress is None or progress.wait(self._arrived_at, WAIT_SECONDS):
+        if progress is None or self._wait(progress):
             return
         if even_if_down or progress.has_read_feed(since=self._arrived_at - WAIT_SECONDS):
             raise Unavailable(BEHIND.format(source))
@@ -88,6 +87,10 @@ class EventWait:
         """Raise Unavailable if `problem` may be due to events that did not arrive in time."""
         if self._behind is not None and problem.owner == self._behind:
             raise Unavailable(BEHIND.format(self._behind))
+
+    def _wait(self, progress: FeedProgress) -> bool:
+        with self._pause():
+            return progress.wait(self._arrived_at, WAIT_SECONDS)
 
 
 def with_event_wait(method: Callable[..., Any]) -> Callable[..., Any]:

@@ -11,17 +11,21 @@ import structlog
 from eventlet import sleep
 from nameko.exceptions import ContainerBeingKilled
 from psycopg2.errors import QueryCanceled
+from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from infra.core.errors import Problem, Unavailable
 from infra.database import Created, is_outage
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.formats import json
-from infra.observability import outages, route_outcomes
+from infra.observability import outages, overload, route_outcomes
 from infra.security import context
 from infra.validation.schema import dump
 
 log = structlog.get_logger(__name__)
+
+AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
+DATABASE_DOWN = "The database is unavailable. Try again in a few seconds."
 
 _STREAMS = FairSemaphore(2)
 """Lets at most two streaming responses read from the database at the same moment.
@@ -119,9 +123,16 @@ def as_problem(error: Exception, endpoint: object, operation: str) -> Problem:
     if isinstance(error, Problem):
         return error
     service = context.current().service or "samtal"
+    is_at_capacity = isinstance(error, PoolTimeout)
+    if is_at_capacity and not outages.database(service).is_down:
+        overload.note_refusal(service, operation)
+        return Unavailable(AT_CAPACITY)
+    # Requests pile up behind a database that hangs, which is then the true cause.
+    if is_at_capacity:
+        return Unavailable(DATABASE_DOWN)
     if is_outage(error):
         outages.database(service).failed(error, endpoint)
-        return Unavailable("The database is unavailable. Try again in a few seconds.")
+        return Unavailable(DATABASE_DOWN)
     if isinstance(error, ContainerBeingKilled):
         return Unavailable("The service is stopping. Try again in a few seconds.")
     route_outcomes.of(service).failed(operation, error)

@@ -14,6 +14,7 @@ from werkzeug.wrappers import Request, Response
 
 from infra import tracing
 from infra.core.errors import Problem
+from infra.database.fair_semaphore import FairSemaphore
 from infra.observability import outages, route_outcomes, telemetry
 from infra.observability.refusals import describe_refusal
 from infra.security import context
@@ -24,6 +25,13 @@ from infra.transport.http.responses import problem_response, response_to
 from infra.transport.http.routing import match_endpoint
 
 log = structlog.get_logger("infra.transport.http")
+
+_REFUSALS = FairSemaphore(32)
+"""Lets only so many refusals be answered in each round of the event loop.
+
+A request needs a round for each of its SQL statements. If thousands of refused clients could all
+come back in every round, rounds would last a second, and no admitted request would finish in time.
+"""
 
 
 class Application:
@@ -94,7 +102,8 @@ class Application:
             )
             # Let other green threads run. A request that is refused early never waits for anything,
             # so a stream of them would otherwise keep the processor.
-            sleep(0)
+            with _REFUSALS.acquire():
+                sleep(0)
             return response, refusal
         # If this endpoint's last request failed on the database, the outage may now be over.
         outages.database(self._service).succeeded_if_awaited(endpoint)

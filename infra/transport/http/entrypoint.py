@@ -54,6 +54,7 @@ def http(
     in_stable_api: bool = False,
     untraced: bool = False,
     logs_only_failures: bool = False,
+    is_always_admitted: bool = False,
     takes_link_token: bool = False,
     max_body: int | None = None,
     max_values: int = MAX_VALUES,
@@ -83,6 +84,7 @@ def http(
         in_stable_api=in_stable_api,
         untraced=untraced,
         logs_only_failures=logs_only_failures,
+        is_always_admitted=is_always_admitted,
         takes_link_token=takes_link_token,
         max_values=max_values,
         writes=method != "GET" if writes is None else writes,
@@ -176,7 +178,7 @@ class HttpEntrypoint(HttpRequestHandler):
         caller = self._authorise(request)
         if route.body is None:
             return self._respond(request, caller, b"")
-        with self.admission.reserve_memory(expected_size(request, route.max_body)):
+        with self.admission.reserve_memory(expected_size(request, route)):
             return self._respond(request, caller, read_body(request, route.max_body))
 
     def _authorise(self, request: Any) -> Caller | None:

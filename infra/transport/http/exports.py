@@ -5,9 +5,8 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from eventlet import sleep, tpool
-from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from infra.core.errors import Unavailable, invalid
+from infra.core.errors import invalid
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.formats import csv
@@ -45,12 +44,9 @@ def as_workbook(columns: Sequence[str], read: Read) -> RawResponse:
     # Most processes never write a workbook, so they need not load the library.
     from infra.formats import xlsx  # noqa: PLC0415
 
-    try:
-        with _WORKBOOKS.acquire():
-            # The library cannot pause, so it runs in a native thread while other requests go on.
-            body = tpool.execute(xlsx.workbook, [columns, *_read_all(read)])
-    except PoolTimeout as error:
-        raise Unavailable("The service is at capacity. Try again in a few seconds.") from error
+    with _WORKBOOKS.acquire():
+        # The library cannot pause, so it runs in a native thread while other requests go on.
+        body = tpool.execute(xlsx.workbook, [columns, *_read_all(read)])
     return RawResponse(body, WORKBOOK_CONTENT_TYPE)
 
 

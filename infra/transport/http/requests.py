@@ -6,21 +6,21 @@ from urllib.parse import parse_qsl
 from werkzeug.wrappers import Request
 
 from infra.core.errors import Malformed, Unsupported, invalid
-from infra.transport.api.declaration import check_size
+from infra.transport.api.declaration import Route, check_size
 from infra.validation.fields import safe_field_name
 
 MAX_FORM_BYTES = 4000
 
 
-def expected_size(request: Request, limit: int) -> int:
-    """Return the body's size in bytes, or `limit` if it is chunked and the size is unknown.
+def expected_size(request: Request, route: Route) -> int:
+    """Return the body's size in bytes, or the route's limit if it is chunked.
 
-    Raises TooLarge if the size exceeds the limit. Raises Unsupported if the body is compressed or
-    is not JSON.
+    Raises TooLarge if the size exceeds the limit, with the message `too_large` if the body's class
+    has one. Raises Unsupported if the body is compressed or is not JSON.
     """
     is_chunked = "Transfer-Encoding" in request.headers
-    size = limit if is_chunked else request.content_length or 0
-    check_size(size, limit)
+    size = route.max_body if is_chunked else request.content_length or 0
+    check_size(size, route.max_body, getattr(route.body, "too_large", None))
     is_compressed = request.headers.get("Content-Encoding", "").lower() not in ("", "identity")
     if size and (request.mimetype != "application/json" or is_compressed):
         raise Unsupported("The body must be application/json, without compression.")

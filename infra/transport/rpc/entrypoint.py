@@ -141,7 +141,7 @@ class RpcEntrypoint(Entrypoint):
         check_size(len(payload), route.max_body)
         with (
             self.admission.reserve_memory(len(payload)),
-            self.admission.admit(route, len(payload)) as pause,
+            self.admission.admit(route, len(payload), is_call=True) as pause,
         ):
             # A call has the same parts as an HTTP request: `path`, `query`, `headers` and `body`.
             parts = self._bind(_parse(payload, route.max_values))

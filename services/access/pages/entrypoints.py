@@ -36,7 +36,7 @@ class PageEntrypoints(Service):
         """Return the web application's page for a URL path that no route matches."""
         return files.web_files_of(settings).find_page(path, settings.map_tiles)
 
-    @http("GET", "/web/<path:name>", None, logs_only_failures=True)
+    @http("GET", "/web/<path:name>", None, logs_only_failures=True, is_always_admitted=True)
     def page_file(self, name: str) -> RawResponse:
         """A file of the web application."""
         return files.web_files_of(self.settings).find_file(name)

@@ -9,7 +9,6 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial
 from io import BytesIO
-from threading import Semaphore
 from typing import Any
 from urllib.parse import quote
 
@@ -35,8 +34,6 @@ TIMEOUT_SECONDS = 10.0
 """The total time allowed for all provider requests in one sign-in step."""
 
 MAX_RESPONSE_BYTES = 500_000
-MAX_CONCURRENT_CALLS = 20
-"""Limits the calls to the provider, so that a slow provider cannot block the whole service."""
 
 CLOCK_LEEWAY_SECONDS = 300
 """The allowed clock skew between the provider and this service.
@@ -46,8 +43,6 @@ A large value is safe, because the nonce prevents replay attacks.
 
 WRONG_SECRET_ERRORS = ("invalid_client", "unauthorized_client")
 """How a provider refuses the client's id or secret. The first is the standard's error code."""
-
-_call_slots = Semaphore(MAX_CONCURRENT_CALLS)
 
 
 class IdentityProvider:
@@ -137,8 +132,6 @@ class IdentityProvider:
         The session has a timeout and a limit on response size. Errors in the caller's `with` block
         are also converted to SignInFailed.
         """
-        if not _call_slots.acquire(blocking=False):
-            raise SignInFailed("unavailable", "too_many_callers")
         try:
             with (
                 time_limit(TIMEOUT_SECONDS, TimeoutError("too slow")),
@@ -153,8 +146,6 @@ class IdentityProvider:
             raise SignInFailed("refused", str(failed_claim_or_code)[:40]) from error
         except (OSError, HTTPError, LookupError, TypeError, ValueError) as error:
             raise SignInFailed("unavailable", type(error).__name__) from error
-        finally:
-            _call_slots.release()
 
     def _new_session(self) -> OAuth2Session:
         return OAuth2Session(

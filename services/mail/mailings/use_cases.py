@@ -6,6 +6,7 @@ from sqlalchemy.orm import Session
 from infra.core.errors import Conflict
 from infra.database import Created
 from infra.database.idempotent_create import create_one, digest
+from infra.database.postgresql_engine import close_connection_afterwards
 from infra.domain.organisation.units import UnitMergeData
 from infra.domain.takedowns import REMOVED
 from infra.localisation import clock
@@ -43,6 +44,8 @@ def create_message(session: Session, tree: Tree, message: Message) -> Created[Me
             "id_reserved",
             "An id of version 3 is reserved for automatic mail. Use a random UUID as `id`.",
         )
+    if message.files:
+        close_connection_afterwards(session)
     return create_one(
         session,
         message,

@@ -16,7 +16,7 @@ from joserfc.jwk import RSAKey
 from werkzeug.wrappers import Response
 
 from infra.localisation.clock import today
-from services.access.sign_in.identity_provider import MAX_CONCURRENT_CALLS
+from infra.transport.api.admission import MAX_RUNNING
 from tests.access.client import Device, ok
 from tests.access.sign_in.provider import (
     MEMBER_CLAIM,
@@ -223,11 +223,10 @@ def test_unresponsive_provider_does_not_block_other_requests(system: ProviderSys
         return Response()
 
     system.provider.answers[METADATA] = answer
-    with ThreadPoolExecutor(MAX_CONCURRENT_CALLS + 5) as pool:
-        devices = [Device(system) for _ in range(MAX_CONCURRENT_CALLS + 5)]
+    with ThreadPoolExecutor(MAX_RUNNING) as pool:
+        devices = [Device(system) for _ in range(MAX_RUNNING)]
         waiting = [pool.submit(device.post, "/access/sign-in/begin") for device in devices]
-        eventually(lambda: len(asked) == MAX_CONCURRENT_CALLS, "all places are taken")
-        eventually(lambda: sum(future.done() for future in waiting) == 5, "the others are refused")
+        eventually(lambda: len(asked) == MAX_RUNNING, "all places are taken")
         assert system.call("GET", "access", "/canvass-links").ok
         assert not all(future.done() for future in waiting)
         assert {future.result().status_code for future in waiting} == {503}

@@ -13,7 +13,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.domain.pictures import Owner, Picture, PictureRequest, store_picture
+from infra.domain.pictures import MAX_IMAGE_LENGTH, Owner, Picture, PictureRequest, store_picture
 from infra.localisation import clock
 from infra.service import pictures
 from services.campaign.activities.pictures.retention import delete_expired_pictures
@@ -56,6 +56,14 @@ def test_upload_without_a_picture_names_the_field(campaign: Client, changes: Any
     status, problem = campaign.call("PUT", path, upload_body() | changes)
     assert status == 422
     assert list(problem["errors"]) == ["image"]
+
+
+@pytest.mark.parametrize("excess", [4, 1_000_000])
+def test_picture_that_is_too_large_is_refused_in_plain_words(campaign: Client, excess: int) -> None:
+    path = f"{create_planned_activity(campaign)}/picture"
+    image = "A" * (MAX_IMAGE_LENGTH + excess)
+    _, problem = campaign.call("PUT", path, upload_body() | {"image": image})
+    assert "The picture is larger than 3 MB." in str(problem)
 
 
 @pytest.mark.parametrize(

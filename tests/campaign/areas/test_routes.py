@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation import units
 from infra.localisation import clock
+from infra.transport.api.admission import MAX_RUNNING, MIN_QUEUE
 from infra.transport.http import MAX_BODY
 from tests.campaign.client import Client
 from tests.campaign.factories.areas import Row, square
@@ -21,7 +22,8 @@ from tests.campaign.factories.organisation import add_sample_units, unit_registe
 from tests.support.door_reports import phone_report, tallied_doors
 
 COLUMNS = count()
-CROWD = 200
+CROWD = MAX_RUNNING + MIN_QUEUE
+"""As many requests as are never refused for overload."""
 READ_AND_WRITE = "campaign:read campaign:write"
 
 

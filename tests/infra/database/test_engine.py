@@ -3,7 +3,7 @@
 import sqlite3
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import ExitStack, closing
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -15,7 +15,12 @@ from sqlalchemy import event, text
 from sqlalchemy.exc import OperationalError
 
 from infra.database import DATABASE_ERRORS, Database
-from infra.database.postgresql_engine import MAX_TRANSACTIONS
+from infra.database.fair_semaphore import AtCapacity
+from infra.database.postgresql_engine import (
+    MAX_TRANSACTIONS,
+    MAX_WRITERS,
+    close_connection_afterwards,
+)
 from tests.servers import PostgresServer
 
 OWN = text("SELECT pg_backend_pid()")
@@ -66,6 +71,40 @@ def test_concurrent_transactions_stay_within_connection_limit(
 
     with ThreadPoolExecutor(3 * MAX_TRANSACTIONS) as threads:
         assert len(set(threads.map(ask, range(10 * MAX_TRANSACTIONS)))) <= MAX_TRANSACTIONS
+
+
+def test_connection_that_carried_a_large_value_is_not_reused(database: Database) -> None:
+    with database.transaction() as session:
+        close_connection_afterwards(session)
+        pid = session.scalars(OWN).one()
+    with database.transaction() as session:
+        assert session.scalars(OWN).one() != pid
+
+
+@pytest.fixture
+def impatient(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> Database:
+    """A database in which nobody waits for a connection."""
+    monkeypatch.setattr("infra.database.engine.POOL_TIMEOUT_SECONDS", 0)
+    database: Database = request.getfixturevalue("database")
+    return database
+
+
+def test_writers_leave_connections_for_readers(impatient: Database) -> None:
+    with ExitStack() as writers:
+        for _ in range(MAX_WRITERS):
+            writers.enter_context(impatient.transaction())
+        with pytest.raises(AtCapacity), impatient.transaction():
+            pass
+        with impatient.read_only() as session:
+            assert session.scalar(OWN)
+
+
+def test_probe_gets_a_connection_when_all_others_are_taken(impatient: Database) -> None:
+    with ExitStack() as readers:
+        for _ in range(MAX_TRANSACTIONS):
+            readers.enter_context(impatient.read_only()).execute(OWN)
+        with impatient.probe() as session:
+            assert session.scalar(OWN)
 
 
 def test_enabling_wal_waits_for_another_sqlite_writer(tmp_path: Path) -> None:

@@ -11,6 +11,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from infra.core.errors import Invalid, Unavailable, invalid, unknown_member
+from infra.database.fair_semaphore import AtCapacity
 from infra.database.idempotent_create import CreateResult
 from infra.transport.api import admission
 from infra.transport.api.admission import HEAVY_BODY, MAX_HEAVY, MAX_PAUSED, Admission, Pause
@@ -150,7 +151,7 @@ def test_batch_that_a_retry_would_duplicate_rejects_only_the_late_items() -> Non
 def test_heavy_request_releases_its_slot_only_while_it_waits(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
+    monkeypatch.setattr(admission, "WAIT_SECONDS", 0)
     gate = Admission()
     route = Route("POST", "/batch", scope="any", max_body=MAX_BODY)
 
@@ -168,14 +169,14 @@ def test_heavy_request_releases_its_slot_only_while_it_waits(
         service.store_one(LATE)
 
         assert service.wait.call_count == 1
-        with pytest.raises(Unavailable):
+        with pytest.raises(AtCapacity):
             run_another()
 
 
 def test_batch_that_has_begun_finishes_although_its_slot_was_taken(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
+    monkeypatch.setattr(admission, "WAIT_SECONDS", 0)
     gate = Admission()
     route = Route("POST", "/batch", scope="any", max_body=MAX_BODY)
 
@@ -198,15 +199,14 @@ def test_batch_that_has_begun_finishes_although_its_slot_was_taken(
 def test_waiting_requests_cannot_keep_unlimited_parsed_bodies_in_memory(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
+    monkeypatch.setattr(admission, "WAIT_SECONDS", 0)
     gate = Admission()
     route = Route("POST", "/batch", scope="any", max_body=MAX_BODY)
 
     with ExitStack() as waiting:
         for _ in range(MAX_PAUSED + MAX_HEAVY):
             pause = waiting.enter_context(gate.admit(route, HEAVY_BODY + 1))
-            assert pause is not None
             waiting.enter_context(pause())
 
-        with pytest.raises(Unavailable), gate.admit(route, HEAVY_BODY + 1):
+        with pytest.raises(AtCapacity), gate.admit(route, HEAVY_BODY + 1):
             pass

@@ -2,8 +2,8 @@
 
 import pytest
 
-from infra.core.errors import Invalid, Unavailable
-from infra.database.fair_semaphore import FairSemaphore
+from infra.core.errors import Invalid
+from infra.database.fair_semaphore import AtCapacity, FairSemaphore
 from infra.database.paging import Page
 from infra.security import context
 from infra.transport.api.results import RawResponse
@@ -17,10 +17,10 @@ def test_endless_workbook_is_refused_early_with_remedy(value: object, max_pages:
         exports.as_workbook(["value"], lambda _: next(pages))
 
 
-def test_workbook_waiting_too_long_for_another_gets_503(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_workbook_waiting_too_long_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     busy = FairSemaphore(1, timeout=0)
     monkeypatch.setattr(exports, "_WORKBOOKS", busy)
-    with busy.acquire(), pytest.raises(Unavailable):
+    with busy.acquire(), pytest.raises(AtCapacity):
         exports.table_as_workbook([["value"]])
 
 

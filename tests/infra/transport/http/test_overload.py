@@ -2,11 +2,10 @@
 
 import json
 import select
-import signal
 import socket
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from contextlib import closing, contextmanager
+from contextlib import closing
 from itertools import islice
 from uuid import uuid4
 
@@ -46,21 +45,6 @@ def raw_report(running: ServiceProcess, unit: str = "1280") -> bytes:
     return head.encode() + body
 
 
-@contextmanager
-def paused(others: Sequence[ServiceProcess]) -> Iterator[None]:
-    """Suspend the given services during the block.
-
-    Otherwise their event feed polling would count towards the request limit under test.
-    """
-    for running in others:
-        running.process.send_signal(signal.SIGSTOP)
-    try:
-        yield
-    finally:
-        for running in others:
-            running.process.send_signal(signal.SIGCONT)
-
-
 def status(client: socket.socket) -> int:
     return int(client.recv(4096).split(b" ", 2)[1])
 
@@ -75,25 +59,23 @@ def test_requests_above_limit_are_rejected_immediately_with_503(
 ) -> None:
     campaign = system.running["campaign"]
     url = campaign.url("campaign")
-    others = [running for name, running in system.running.items() if name != "campaign"]
-    with (
-        paused(others),
-        closing(psycopg2.connect(databases.url("campaign"))) as holding,
-    ):
+    with closing(psycopg2.connect(databases.url("campaign"))) as holding:
         holding.cursor().execute("LOCK TABLE conversation")
         with stalled_connections(
-            url, admission.MAX_REQUESTS + EXCESS, raw_report(campaign)
+            url, admission.MAX_RUNNING + admission.MAX_QUEUE + EXCESS, raw_report(campaign)
         ) as clients:
             refused = eventually(lambda: answered(clients), "requests are refused")
             assert requests.get(f"{url}/health/live", timeout=90).ok
+            assert requests.get(f"{url}/health/ready", timeout=90).ok
+            assert campaign.call("GET", "campaign", "/areas?limit=1").ok
             holding.rollback()
             answers = {client: client.recv(4096) for client in clients}
     for client in refused:
         assert b" 503 " in answers[client].splitlines()[0]
         assert b"Retry-After: 1" in answers[client]
         assert b"The service is at capacity" in answers[client]
-    over_limit = [answer for answer in answers.values() if b"The service is at capacity" in answer]
-    assert len(refused) <= len(over_limit) <= EXCESS
+    served = [answer for answer in answers.values() if answer.startswith(b"HTTP/1.1 20")]
+    assert len(served) >= admission.MAX_RUNNING + admission.MIN_QUEUE
     # All requests are identical, so one creates the conversation and the rest are replays.
     created = [answer for answer in answers.values() if b" 201 " in answer.splitlines()[0]]
     assert len(created) == 1

@@ -85,7 +85,7 @@ lost-machine: setup ## lose one of three machines under load, and print the paus
 setup: ## create .venv with the development dependencies
 	@scripts/setup
 
-bench: setup ## run the benchmarks and update the documented figures; 7 to 17 minutes
+bench: setup ## run the benchmarks and update the documented figures; 10 to 20 minutes
 	@scripts/servers-install
 	@NODE_EXTRA_CA_CERTS=$${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} .venv/bin/python -m bench
 

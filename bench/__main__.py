@@ -1,6 +1,7 @@
 """Runs the benchmarks, and writes bench/results.json and the figures in the documentation.
 
-Named parts are stored only if the other stored results are from the same machine and commit.
+Named parts are stored only if the other stored results are from the same machine and commit, or
+with --add. The table then says on which commit those parts were measured.
 With BENCH_SMOKE=1, everything runs at a tiny size, and nothing is stored or judged.
 """
 
@@ -24,6 +25,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench", description=__doc__)
     parser.add_argument("parts", nargs="*", help=f"any of {', '.join(PARTS)}; all by default")
     parser.add_argument("--render", action="store_true", help="use the stored results")
+    parser.add_argument("--add", action="store_true", help="store the named parts in any case")
     arguments = parser.parse_args()
     if unknown := set(arguments.parts) - set(PARTS):
         parser.error(f"Unknown: {', '.join(unknown)}. Choose from {', '.join(PARTS)}.")
@@ -31,22 +33,26 @@ def main() -> int:
     if arguments.render:
         report.save(results)
     else:
-        results = run(arguments.parts, results)
+        results = run(arguments.parts, results, adds=arguments.add)
     print(report.render_table(results))
     return int(not IS_SMOKE_RUN and not all(row.is_met for row in report.rows(results)))
 
 
-def run(names: list[str], stored: Results) -> Results:
+def run(names: list[str], stored: Results, *, adds: bool) -> Results:
     conditions = describe_conditions()
-    adds_to_stored = bool(names) and stored.get("conditions") == conditions
+    adds_to_stored = bool(names) and (adds or stored.get("conditions") == conditions)
     is_stored = not IS_SMOKE_RUN and (adds_to_stored or not names)
-    results = stored if adds_to_stored else {"conditions": conditions, "date": str(clock.today())}
+    results: Results = (
+        stored if adds_to_stored else {"conditions": conditions, "date": str(clock.today())}
+    )
     for name in names or PARTS:
         print(f"{name} ...", file=sys.stderr)
         start = time.monotonic()
         load = round(os.getloadavg()[0], 2)
         with tempfile.TemporaryDirectory(prefix="samtal-bench-") as folder:
             results[name] = {"load_before": load, **PARTS[name].measure(Path(folder))}
+        if results["conditions"] != conditions:
+            results[name] |= {"conditions": conditions, "date": str(clock.today())}
         print(f"{name} took {time.monotonic() - start:.0f} s", file=sys.stderr)
         if is_stored:
             report.save(results)

@@ -33,4 +33,6 @@ AT_MOST: dict[str, float] = {
     "cost of a batched completion": 5,
     "kilobytes of the volunteer's page": 75,
     "requests of a public page": 15,
+    "time to an answer in a flood": 0.5,
+    "percent of a container's memory": 80,
 }

@@ -2,6 +2,7 @@
 
 import socket
 from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 
@@ -19,18 +20,23 @@ ROUND_SECONDS = 1
 
 
 def measure(home: Path) -> Results:
-    install_peers()
-    [port] = free_ports(1)
     with start_system(home, ["membership", "campaign"]) as system:
         system.stop("membership")
-        system.create_peer_database(PARENTS)
-        with system.run_process(
-            PEER_PYTHON, "-m", "uvicorn", "bench.peer.app:app", f"--port={port}"
-        ):
-            eventually(lambda: is_listening(port), "FastAPI listens")
+        with run_peer(system) as port:
             results = compare(system.ports["campaign"], port, system.services["campaign"].token())
             check_equal_work(system)
     return results
+
+
+@contextmanager
+def run_peer(system: System) -> Iterator[int]:
+    """Run the FastAPI peer during the block, and yield its port."""
+    install_peers()
+    [port] = free_ports(1)
+    system.create_peer_database(PARENTS)
+    with system.run_process(PEER_PYTHON, "-m", "uvicorn", "bench.peer.app:app", f"--port={port}"):
+        eventually(lambda: is_listening(port), "FastAPI listens")
+        yield port
 
 
 def check_equal_work(system: System) -> None:

@@ -10,6 +10,7 @@ from bench import (
     counter_reports,
     counting,
     importing,
+    overload,
     overview,
     page,
     posting,
@@ -42,6 +43,7 @@ PARTS = {
     "overview": overview,
     "page": page,
     "public-pages": public_pages,
+    "overload": overload,
 }
 
 
@@ -68,8 +70,12 @@ def render_table(results: Results) -> str:
     if not results:
         return "Nothing has been measured yet.\n"
     sentence = "Commit `{commit}` was measured on {date}, on {machine} and {python}."
-    lines = [sentence.format(date=results["date"], **results["conditions"]), ""]
-    lines += ["| what | result | limit |", "| --- | --- | --- |"]
+    lines = [sentence.format(date=results["date"], **results["conditions"])]
+    for name in PARTS:
+        if "conditions" in (part := results.get(name, {})):
+            later = sentence.format(date=part["date"], **part["conditions"])
+            lines.append(f"The part `{name}` is an exception. {later}")
+    lines += ["", "| what | result | limit |", "| --- | --- | --- |"]
     for row in rows(results):
         limit = row.limit if row.is_met else f"{row.limit}: **missed**"
         lines.append(f"| {row.label} | {row.result} | {limit} |")

@@ -173,14 +173,18 @@ class Timer(NamekoTimer):
             self._fault = Fault(state, summary(error), clock.now())
             return  # The outage is in the log already.
         # The retries keep the id, so that it leads to the first line, which has the traceback.
-        request_id = (self._fault.request_id if self._fault else None) or str(new_id())
+        earlier_id = self._fault.request_id if self._fault else None
+        request_id = earlier_id or str(new_id())
         self._fault = Fault(state, summary(error), clock.now(), request_id)
-        fields = {
+        fields: dict[str, object] = {
             "service": self.container.service_name,
             "job": self.method_name,
             "error": self._fault.error,
             "correlation_id": request_id,
         }
+        if earlier_id is None:
+            # The plural keeps the line, although another of the job's threads has had the error.
+            fields["correlation_ids"] = [request_id]
         if state == "skipping":
             log.error("job_record_skipped", **fields, exc_info=error)
         else:

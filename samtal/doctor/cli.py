@@ -58,7 +58,8 @@ def command(everything: bool, wait: int) -> None:
     else:
         if not causes:
             click.echo(_summarise(findings))
-        notes = [finding for finding in findings if finding.remark == "note"]
+        # A note whose summary says it all is in the rows.
+        notes = [f for f in findings if f.remark == "note" and f.text != f.summary]
         for finding in list_needing_attention(findings) + notes + list_skipped(findings):
             finding.print(width=0)
         if doctor_run.running:

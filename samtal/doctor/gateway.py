@@ -20,7 +20,7 @@ from samtal.client import SINGLE_TRY_TIMEOUTS
 from samtal.doctor.finding import Finding
 
 DEFAULT_ADDRESS = "127.0.0.1:8080"
-REMEDY = "The pages need a gateway: see docs/operating/install.md"
+REMEDY = "The pages need a gateway, such as nginx with the files in infra/deploy/gateway"
 EXPIRY_MARGIN = timedelta(days=14)
 HOST_NAME_MISMATCH = (62, 64)
 """OpenSSL's error codes for a certificate that names another host or IP address."""

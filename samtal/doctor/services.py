@@ -32,14 +32,15 @@ JOB_PROBLEMS = {
 
 
 def outage_findings(client: Client, running: Sequence[str]) -> Iterator[Finding]:
-    """Yield a failure for each lasting outage or overload, and a note for a brief outage."""
+    """Yield a failure for a lasting outage, a note for a brief one, and a task for an overload."""
     for service in running:
         # The other checks name a service that does not answer.
         with suppress(click.ClickException):
             report = client.get_once(service, "/outages")
             if overload := report.get("overload"):
                 text = OVERLOAD.format(**overload)
-                yield Finding(False, f"{service} overload", text, summary="overloaded")
+                name = f"{service} overload"
+                yield Finding(True, name, text, remark="to do", summary="overloaded")
             for outage in report["outages"]:
                 # Most remedies say "run samtal doctor", which is no help in its own output.
                 remedy = SEE_OTHER_LINES if "doctor" in outage["remedy"] else outage["remedy"]
@@ -103,8 +104,8 @@ def _refusal_finding(service: str, refused: Json) -> Finding:
     """Return a task, because another system's fault must not make Samtal count as unhealthy."""
     name = f"connection {refused['name']}"
     text = (
-        f"its last {refused['count']} writes were all refused, the latest with {refused['error']}. "
-        f"Tell the system's owner. {_follow_advice(refused['request_id'])}"
+        f"its last {refused['count']} writes were all refused. The latest got the error "
+        f"{refused['error']}. Tell the system's owner. {_follow_advice(refused['request_id'])}"
     )
     return Finding(True, f"{service} {name}", text, remark="to do", summary=f"{name} is refused")
 

@@ -15,6 +15,7 @@ import structlog
 from infra.config import Config
 from infra.localisation import clock
 from samtal.doctor.finding import (
+    DEFAULT_PART,
     OPERATOR_MAIL,
     Finding,
 )
@@ -94,9 +95,12 @@ class Notifier:
     def _compose(self, problems: Sequence[Finding], notes: Sequence[Finding]) -> bytes:
         mail = self._settings.mail
         site = self._settings.site
-        # The subject names a failure by its part of the status page, such as "database". A finding
-        # that is `ok` is here only a reminder to do something, and the subject gives its own name.
-        topics = [problem.name if problem.ok else problem.part for problem in problems]
+        # The subject names a failure by its part of the status page, such as "database". The
+        # default part says too little, and a finding that is `ok` has not made its part fail.
+        topics = [
+            problem.name if problem.ok or problem.part == DEFAULT_PART else problem.part
+            for problem in problems
+        ]
         topic_list = ", ".join(dict.fromkeys(topics))
         message = EmailMessage(policy.SMTP)
         message["From"] = mail.sender

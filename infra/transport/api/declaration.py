@@ -196,9 +196,9 @@ class Route:
         operation = f"{self.method} {self.url}"
         if isinstance(answer, Problem):
             if answer.status < 500:
-                outcomes.refused_write(f"{answer.code} at {operation}")
+                outcomes.refused_write(f"`{answer.code}` from {operation}")
         elif isinstance(answer, BatchResponse) and 0 < answer.rejected == len(answer.results):
-            outcomes.refused_write(f"{answer.results[0].type} at {operation}")
+            outcomes.refused_write(f"`{answer.results[0].type}` from {operation}")
         else:
             outcomes.accepted_write()
 

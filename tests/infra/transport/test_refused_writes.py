@@ -34,9 +34,9 @@ def batch(*results):
 @pytest.mark.parametrize(
     ("answer", "expected"),
     [
-        (WRONG_DATE, (2, "invalid at POST /things")),
-        (batch(REJECTED), (2, "unknown_unit at POST /things")),
-        (Unavailable(""), (1, "invalid at POST /things")),
+        (WRONG_DATE, (2, "`invalid` from POST /things")),
+        (batch(REJECTED), (2, "`unknown_unit` from POST /things")),
+        (Unavailable(""), (1, "`invalid` from POST /things")),
         (batch(REJECTED, CREATED), None),
         (object(), None),
     ],

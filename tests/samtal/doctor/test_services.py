@@ -116,12 +116,13 @@ def test_outage_is_a_cause_unless_a_check_explains_it(down: str, check: str) -> 
     assert brief.remark == "note"
 
 
-def test_overload_is_a_cause_under_its_own_name() -> None:
+def test_overload_needs_attention_under_its_own_name() -> None:
     overload = {"seconds": 40, "refused": 9000, "operation": "POST /members"}
     client: Any = SimpleNamespace(get_once=lambda *_: {"outages": [], "overload": overload})
-    [cause] = list_causes(list(services.outage_findings(client, ["membership"])))
-    assert cause.name == "membership overload"
-    assert "POST /members" in cause.text
+    [task] = list_needing_attention(list(services.outage_findings(client, ["membership"])))
+    assert task.name == "membership overload"
+    assert "POST /members" in task.text
+    assert task.ok, "A busy service must not make /health fail."
 
 
 def test_restarting_service_is_named_while_it_is_down(

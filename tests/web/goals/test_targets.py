@@ -202,3 +202,16 @@ def test_old_breakdown_keeps_the_parts_that_were_saved_since(page: Page, embedde
     expect(part_of(page, "Karlskrona")).to_have_value("25")
     click(page, "Spara")
     expect(row_of(page, "Ändringar", "Karlskrona").first).to_contain_text("från 17 till 25")
+
+    def lose_response(route):
+        route.fetch()
+        route.abort()
+
+    page.route("**/break-down", lose_response, times=1)
+    part_of(page, "Ronneby").fill("31")
+    click(page, "Spara")
+    expect(page.get_by_role("alert")).to_be_visible()
+    save_elsewhere("1080", 18)
+    part_of(page, "Karlskrona").fill("26")
+    click(page, "Spara")
+    expect(page.get_by_role("alert")).to_contain_text("Någon annan har just ändrat")

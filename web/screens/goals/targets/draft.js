@@ -106,14 +106,14 @@ export async function saveDraft(path, children, values, first) {
   const readParts = (version) =>
     Object.fromEntries(children.map((child) => [child.unit, targetOf(version.get("draft"), child)]));
   const shown = readParts(values);
-  const { changes } = values.diff(readParts);
+  const { changes, replaced } = values.diff(readParts);
   // A proposal is a choice of every part. Saving a part that was set for an earlier year confirms it for this year.
   const hasProposal = values.get("draft").proposal !== null;
   for (const { unit, carried_from } of first ? [] : children) {
     if (hasProposal || carried_from) changes[unit] = shown[unit];
   }
-  // The server refuses to replace a part that is no longer `earlier`.
-  const stored = Object.fromEntries((first ? [] : children).map(({ unit, target }) => [unit, target]));
+  // The server refuses to replace a part that is no longer `earlier`. After `first`, `children` may be outdated.
+  const stored = first ? replaced : Object.fromEntries(children.map(({ unit, target }) => [unit, target]));
   const parts = Object.entries(changes).map(([unit, target = null]) => ({ unit, target, earlier: stored[unit] }));
   await patch(BREAKDOWN_ENDPOINT, { path, body: { id: values.id, parts } });
   return { successMessage: t("targets.broken_down"), undo: () => undoSave(path, values.id) };

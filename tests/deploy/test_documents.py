@@ -104,7 +104,9 @@ def commands() -> list[str]:
 def parse(line: str) -> None:
     """Parse a command line, raising UsageError for an unknown command or option."""
     plain = re.sub(r"[\[\]…]", "", line)
-    words = [PLACEHOLDERS.get(word, word) for word in shlex.split(plain) if word != "--help"]
+    # These two options print something and exit.
+    kept = (word for word in shlex.split(plain) if word not in ("--help", "--version"))
+    words = [PLACEHOLDERS.get(word, word) for word in kept]
     command = cli
     context = click.Context(cli)
     while isinstance(command, click.Group) and words:

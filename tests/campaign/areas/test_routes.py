@@ -2,8 +2,10 @@
 
 import json
 import math
+import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from functools import partial
 from itertools import count
 from typing import Any
 from uuid import uuid4
@@ -14,7 +16,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation import units
 from infra.localisation import clock
-from infra.transport.api.admission import MAX_RUNNING, MIN_QUEUE
+from infra.transport.api.results import AT_CAPACITY
 from infra.transport.http import MAX_BODY
 from tests.campaign.client import Client
 from tests.campaign.factories.areas import Row, square
@@ -22,8 +24,7 @@ from tests.campaign.factories.organisation import add_sample_units, unit_registe
 from tests.support.door_reports import phone_report, tallied_doors
 
 COLUMNS = count()
-CROWD = MAX_RUNNING + MIN_QUEUE
-"""As many requests as are never refused for overload."""
+CROWD = 200
 READ_AND_WRITE = "campaign:read campaign:write"
 
 
@@ -233,9 +234,11 @@ def test_only_one_concurrent_assignment_request_returns_201(campaign: Client) ->
     headers = {"Authorization": f"Bearer {token}"}
 
     def ask(number: int) -> requests.Response:
-        return requests.post(
-            url, json=assignment_body(assignee=str(number)), headers=headers, timeout=90
-        )
+        body = assignment_body(assignee=str(number))
+        send = partial(requests.post, url, json=body, headers=headers, timeout=90)
+        while AT_CAPACITY in (response := send()).text:
+            time.sleep(int(response.headers["Retry-After"]))
+        return response
 
     with ThreadPoolExecutor(CROWD) as pool:
         responses = list(pool.map(ask, range(CROWD)))

@@ -161,13 +161,26 @@ def _move_completions(
 
 def _lock_and_resolve_merges(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
     """Map member ids to their ids after merges, and block further merges until the commit."""
-    query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
-    # FOR KEY SHARE is the weakest row lock. A merge, which locks FOR UPDATE, must wait for it.
-    rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
-    # The member into whom a duplicate was merged may have been merged too, so follow the chain.
-    targets = {row.merged_into for row in rows if row.merged_into}
-    survivors = _lock_and_resolve_merges(session, targets) if targets else {}
-    return {row.id: survivors.get(row.merged_into, row.id) for row in rows}
+    session.flush()
+    ids = set(members)
+    while True:
+        query = select(Member.id, Member.merged_into).where(Member.id.in_(ids)).order_by(Member.id)
+        # FOR KEY SHARE is the weakest row lock. A merge, which locks FOR UPDATE, must wait for it.
+        locking = query.with_for_update(read=True, key_share=True)
+        with session.connection().begin_nested() as savepoint:
+            merged_into = dict(session.connection().execute(locking).all())
+            targets = set(filter(None, merged_into.values()))
+            if targets <= ids:
+                break
+            # The remaining members must be locked too. Take all locks again, to keep the id order.
+            savepoint.rollback()
+        ids |= targets
+
+    def follow(member_id: UUID) -> UUID:
+        target = merged_into[member_id]
+        return follow(target) if target else member_id
+
+    return {member_id: follow(member_id) for member_id in members if member_id in merged_into}
 
 
 def erased_or_merged(session: Session, members: Collection[UUID]) -> set[UUID]:

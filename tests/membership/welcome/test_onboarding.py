@@ -10,14 +10,17 @@ from sqlalchemy import func, select, update
 
 from infra.database import Database
 from infra.database.queries import get_row
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.register.merging.merge_undo import void_merge
 from services.membership.register.merging.merges import merge_members
 from services.membership.welcome.journeys import describe_journey, export_journey, journey_steps
-from services.membership.welcome.onboarding import Journey, OwedTraining, erase_journey
+from services.membership.welcome.onboarding import ACTIVITY, Journey, OwedTraining, erase_journey
 from services.membership.welcome.onboarding_events import (
     AttendedData,
     apply_attendance,
+    first_completions,
     merge_journeys,
 )
 from tests.membership.factories.changes import Changes
@@ -31,6 +34,7 @@ from tests.membership.factories.journeys import (
     training_event,
 )
 from tests.membership.factories.members import Row, create_members, paid_request, seed_member
+from tests.support.concurrency import run_interrupted
 
 OFFERED = date(2024, 5, 20)
 DONE = date(2024, 7, 1)
@@ -297,3 +301,25 @@ def test_voided_merge_gives_both_members_their_first_activity(
 
     assert steps(any_database, merged)["first_activity_on"] == DONE
     assert steps(any_database, kept)["first_activity_on"] == DONE
+
+
+def test_attendance_of_a_duplicate_does_not_deadlock_with_the_undo_of_its_merge(
+    postgresql: Database, vault: Vault
+) -> None:
+    kept, merged = sorted(create_members(postgresql, vault, paid_request(4), paid_request(4)))
+    with postgresql.transaction() as session:
+        merge_members(session, vault, merged, kept, lambda _: None)
+    data = AttendedData(member_id=merged, held_on=DONE)
+
+    def attend() -> None:
+        with postgresql.transaction() as session:
+            apply_attendance(session, [training_event("campaign.activity_attended.v1", data)])
+
+    def undo() -> None:
+        with postgresql.transaction() as session:
+            void_merge(session, load_tree(session), vault, merged, lambda _: None)
+
+    run_interrupted(postgresql, attend, undo, after="FOR KEY SHARE")
+
+    with postgresql.read_only() as session:
+        assert first_completions(session, [kept, merged], ACTIVITY) == {merged: DONE}

@@ -7,7 +7,7 @@ CHAOS_ARGS ?=
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
-.PHONY: kubernetes chaos lost-machine check format bench bench-full-size docs pictures record-format audit lock clean
+.PHONY: kubernetes chaos collisions lost-machine check format bench bench-full-size docs pictures record-format audit lock clean
 .DEFAULT_GOAL := help
 
 ##@ Every day
@@ -75,6 +75,10 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@EXAMPLES=all .venv/bin/pytest --quiet -m property_test
 	@GENERATED_CASES=10000 .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@SERVERS=$${SERVERS-$$(scripts/current-servers)} .venv/bin/python -m tests.chaos $(CHAOS_ARGS)
+
+collisions: setup ## let workers collide on a few records; CHAOS_ARGS="--seed 1 --seeds 20"
+	@scripts/servers-install
+	@SERVERS=$${SERVERS-$$(scripts/current-servers)} .venv/bin/python -m tests.chaos.collisions $(CHAOS_ARGS)
 
 lost-machine: setup ## lose one of three machines under load, and print the pauses; HOW=kill, freeze or stop
 	@scripts/servers-install servers

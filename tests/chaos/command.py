@@ -25,6 +25,7 @@ from samtal.main import main
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from tests.chaos.clock import FILE_VARIABLE
+from tests.chaos.collisions import races
 from tests.support import own_counter
 
 
@@ -95,6 +96,8 @@ MUTATIONS: dict[str, Callable[[], None]] = {
 if __name__ == "__main__":
     eventlet.spawn(follow_clock)
     hurry_mail()
+    if races.VARIABLE in os.environ:
+        races.widen()
     own_counter.add_goal()
     MUTATIONS[sys.argv.pop(1)]()
     main()

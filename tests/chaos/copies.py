@@ -1,7 +1,7 @@
 """Compares what the services believe after a run with what the owners of the data still have."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Set
 from functools import partial
 
 from infra.config import SERVICES
@@ -18,6 +18,13 @@ ROLE_COPIES = {
     "metrics": ("id", "counted_role", "true"),
 }
 """Each service's id column and table of roles, and the condition for the roles that it copies."""
+
+ERASED_IN_REGISTER = """
+    WITH RECURSIVE erased AS (
+        SELECT id FROM member WHERE status = 'erased'
+        UNION SELECT member.id FROM member JOIN erased ON merged_into = erased.id
+    ) SELECT id FROM erased"""
+"""A duplicate is erased with the member that it was merged into, but keeps the status `merged`."""
 
 ERASED = {
     "access": "SELECT member_id FROM erased_member",
@@ -40,14 +47,12 @@ def await_losses(stage: Stage) -> None:
     for name in SERVICES:
         for epoch in _lost_epochs(stage, name):
             query = f"SELECT count FROM event_loss WHERE epoch = '{epoch}'"
-            eventually(partial(_rows, stage, name, query), f"{name} notices its lost events")
+            eventually(partial(rows, stage, name, query), f"{name} notices its lost events")
 
 
 def mistakes(stage: Stage) -> Iterator[str]:
     """Describe each wrong counter, role and erasure, and each missing or needless warning."""
-    verified = operate(stage.running["metrics"], "verify", ok=None)
-    if verified.returncode:
-        yield f"samtal verify: {verified.stdout[:1000]}{verified.stderr}"
+    yield from wrong_counters(stage)
     # Metrics repairs itself, so it is never excused.
     misled = {name for name in SERVICES if name != "metrics" and _lost_epochs(stage, name)}
     doctor = operate(stage.running["metrics"], "doctor", "--all", ok=None).stdout
@@ -58,23 +63,32 @@ def mistakes(stage: Stage) -> Iterator[str]:
     if warned != misled:
         yield f"{sorted(misled)} handled lost events, but the doctor names {sorted(warned)}"
     for name in SERVICES:
-        yield from _compare(stage, name, stage.lost_member_ids if name in misled else set())
+        yield from compare(stage, name, stage.lost_member_ids if name in misled else set())
 
 
-def _compare(stage: Stage, name: str, excused: set[str]) -> Iterator[str]:
+def wrong_counters(stage: Stage) -> Iterator[str]:
+    verified = operate(stage.running["metrics"], "verify", ok=None)
+    if verified.returncode:
+        yield f"samtal verify: {verified.stdout[:1000]}{verified.stderr}"
+
+
+def compare(stage: Stage, name: str, excused: Set[str] = frozenset()) -> Iterator[str]:
+    """Describe how a service's roles and erasures differ, apart from the `excused` members'."""
     if name in ROLE_COPIES:
         column, table, condition = ROLE_COPIES[name]
-        held = _rows(
+        held = rows(
             stage, "membership", f"SELECT id FROM held_role WHERE {HELD_CONDITION} AND {condition}"
         )
-        rows = _rows(stage, name, f"SELECT {column}, member_id FROM {table} WHERE {HELD_CONDITION}")
-        pairs = (row.split("|") for row in rows)
+        copied = rows(
+            stage, name, f"SELECT {column}, member_id FROM {table} WHERE {HELD_CONDITION}"
+        )
+        pairs = (row.split("|") for row in copied)
         if wrong := held ^ {role_id for role_id, member_id in pairs if member_id not in excused}:
             yield f"{name} and membership disagree about the roles {sorted(wrong)}"
-    erased = _rows(stage, "membership", "SELECT id FROM member WHERE status = 'erased'")
-    if name in ERASED and (wrong := erased ^ (_rows(stage, name, ERASED[name]) - excused)):
+    erased = rows(stage, "membership", ERASED_IN_REGISTER)
+    if name in ERASED and (wrong := erased ^ (rows(stage, name, ERASED[name]) - excused)):
         yield f"{name} and membership disagree about the erasure of {sorted(wrong)}"
-    if name in REMEMBERED and (wrong := erased & _rows(stage, name, REMEMBERED[name])):
+    if name in REMEMBERED and (wrong := erased & rows(stage, name, REMEMBERED[name])):
         yield f"{name} still has the erased members {sorted(wrong)}"
 
 
@@ -83,10 +97,10 @@ def _lost_epochs(stage: Stage, name: str) -> set[str]:
     ends = {}
     lost = set()
     for source in SERVICES:
-        for row in _rows(stage, source, EPOCH_ENDS):
+        for row in rows(stage, source, EPOCH_ENDS):
             epoch, end = row.split("|")
             ends[epoch] = int(end)
-    for row in _rows(stage, name, "SELECT epoch, block, encode(bits, 'hex') FROM processed_events"):
+    for row in rows(stage, name, "SELECT epoch, block, encode(bits, 'hex') FROM processed_events"):
         epoch, block, bits = row.split("|")
         last_bit = int.from_bytes(bytes.fromhex(bits), "little").bit_length()
         if last_bit and int(block) * BLOCK_POSITIONS + last_bit > ends.get(epoch, 0):
@@ -94,6 +108,6 @@ def _lost_epochs(stage: Stage, name: str) -> set[str]:
     return lost
 
 
-def _rows(stage: Stage, service: str, query: str) -> set[str]:
+def rows(stage: Stage, service: str, query: str) -> set[str]:
     """Return a query's rows, each with its values separated by `|`."""
     return set(stage.database.execute(query, database=service).splitlines())

@@ -225,14 +225,15 @@ def stage(
     disk: Disk | None = None,
     mutation: str | None = None,
     prepare: Callable[[Stage], None] = lambda _: None,
+    nodes: int = NODES,
 ) -> Iterator[Stage]:
     """Start all services and import the sample organisation file.
 
     If `disk` is given, PostgreSQL stores its data there. `prepare` runs before any service starts.
     """
     with ExitStack() as stack, ThreadPoolExecutor() as pool:
-        nodes = rabbitmq(nodes=NODES, config=CLUSTER, advanced=ADVANCED.read_text("utf-8"))
-        cluster = pool.submit(stack.enter_context, nodes)
+        broker = rabbitmq(nodes=nodes, config=CLUSTER, advanced=ADVANCED.read_text("utf-8"))
+        cluster = pool.submit(stack.enter_context, broker)
         place = disk.folder / "postgres" if disk else None
         database = stack.enter_context(postgres(place, {"max_wal_size": "256MB"}))
         database.create_databases(SERVICES)

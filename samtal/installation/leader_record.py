@@ -17,8 +17,9 @@ from infra.tables.cells import restore_unit_code
 from samtal.client import Client, Json
 from samtal.terminal import say
 from services.membership.importing.files.unit_names import UnitNames
-from services.membership.importing.rows.first_chair import SETUP, is_same_name
+from services.membership.importing.rows.first_chair import SETUP
 from services.membership.member_details.member import HOME_KINDS
+from services.membership.member_details.same_person import is_same_name
 
 SCOPES = (
     "membership:read",

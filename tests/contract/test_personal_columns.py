@@ -498,7 +498,7 @@ class Store:
             case "membership" if person_id == MEMBER:
                 erase_member(session, VAULT, locked(session, Member, MEMBER), lambda _: True)
             case "membership":
-                erase_prospect(session, VAULT, session.get_one(Prospect, PROSPECT))
+                erase_prospect(session, session.get_one(Prospect, PROSPECT))
             case _:
                 self._handle(session, events)
 

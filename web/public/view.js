@@ -349,7 +349,8 @@ actions.carryVisitor = stored.carryVisitor;
 /** Shows the remembered name wherever the page greets the visitor, or says whose details it uses. */
 export function showVisitor() {
   const { name = "", email = null, phone = null } = stored.visitor() ?? {};
-  const [firstName] = name.split(" ");
+  // Only the server knows which word of "Berg, Karin" is the first name.
+  const [firstName] = name.includes(",") ? [name] : name.split(" ");
   const nameAndContact = [name, email ?? phone].filter(Boolean).join(", ");
   updateValues({ firstName, visitor: nameAndContact });
 }

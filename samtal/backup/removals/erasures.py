@@ -154,7 +154,7 @@ def _repeat_erasures(restored: Restored, erasures: Erasures) -> None:
     session = restored.session
     spared = set(erasures.get("spared", ()))
     restored.outcome.repeated += _erase_members(session, restored.vault, erasures, spared)
-    restored.outcome.repeated += _erase_prospects(session, restored.vault, erasures, spared)
+    restored.outcome.repeated += _erase_prospects(session, erasures, spared)
     # Without a converter, the saved indexes would match nobody in the restored data.
     if restored.index_converter is not None:
         _add_erased_indexes(session, erasures, restored.index_converter)
@@ -180,11 +180,11 @@ def _erase_members(session: Session, vault: Vault, erasures: Erasures, spared: s
     return count
 
 
-def _erase_prospects(session: Session, vault: Vault, erasures: Erasures, spared: set[str]) -> int:
+def _erase_prospects(session: Session, erasures: Erasures, spared: set[str]) -> int:
     stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
     ids = set(stored) & set(map(UUID, erasures["prospects"]))
     for prospect_id in ids:
-        erase_prospect(session, vault, session.get_one(Prospect, prospect_id), spared)
+        erase_prospect(session, session.get_one(Prospect, prospect_id), spared)
     return len(ids)
 
 

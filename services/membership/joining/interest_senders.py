@@ -25,7 +25,6 @@ from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     InterestSubmission,
     Prospect,
-    ProspectData,
 )
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.joining.prospects.use_cases import (
@@ -33,7 +32,8 @@ from services.membership.joining.prospects.use_cases import (
     register_prospect,
     set_personal,
 )
-from services.membership.member_details.name_words import first_name_of, fold_name
+from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.same_person import is_same_sender
 from services.membership.member_details.vault import Vault
 
 MAX_PROSPECTS_PER_CONTACT = 5
@@ -73,15 +73,9 @@ def _lock_by_email_and_first_name(
     if request.email is None:
         return None
     for prospect in _lock_prospects_sharing(session, vault, request, "email"):
-        if _has_email_and_first_name(decrypt_personal(vault, prospect), request):
+        if is_same_sender(vars(request), decrypt_personal(vault, prospect)):
             return prospect
     return None
-
-
-def _has_email_and_first_name(personal: ProspectData, request: InterestRequest) -> bool:
-    # The blind index would make two mailboxes equal if one has "ß" where the other has "ss".
-    has_email = (personal.get("email") or "").lower() == (request.email or "").lower()
-    return has_email and first_name_of(personal.get("name")) == first_name_of(request.name)
 
 
 def has_same_name(vault: Vault, prospect: Prospect, request: InterestRequest) -> bool:
@@ -93,7 +87,7 @@ def add_missing_phone(
 ) -> bool:
     """Give the form's phone number to its sender's prospect if that has none. True if it did."""
     personal = decrypt_personal(vault, prospect)
-    if personal.get("phone") or not _has_email_and_first_name(personal, request):
+    if personal.get("phone") or not is_same_sender(vars(request), personal):
         return False
     phone = _usable_phone(session, vault, request)
     if phone:

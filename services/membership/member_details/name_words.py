@@ -40,15 +40,34 @@ def typed_words(text: str) -> set[str]:
     return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
 
 
-def first_name_of(name: str | None) -> str:
-    """Return the first name without case and accents, or "" if there is no name.
+SUFFIX = re.compile(r"(jr|sr|junior|senior|ii|iii|iv|d\. ?\w|ph\.?d)\.?")
+"""What can follow a comma in a name without being a first name."""
 
-    Relatives share e-mail addresses and telephone numbers, so two records that have one in common
-    are the same person only if this value is equal too.
+
+def name_parts(name: str) -> list[str]:
+    """Return a name's words as they are written, from the first name to the surname.
+
+    "Berg, Karin" and "Karin Berg, Jr." both give ["Karin", "Berg"].
     """
-    first = fold_name(name or "").partition(" ")[0]
-    # "Anna-Karin" is two words. They come as a set, so sort them to get the same value every time.
-    return " ".join(sorted(typed_words(first)))
+    before_comma, *others = name.split(",")
+    after_comma = (part for part in others if not SUFFIX.fullmatch(fold_name(part)))
+    return " ".join((*after_comma, before_comma)).split() or name.split()
+
+
+def written_first_name(name: str) -> str | None:
+    """Return the first name as it is written, for a greeting."""
+    return next(iter(name_parts(name)), None)
+
+
+def first_name_of(name: str | None) -> str:
+    """Return the first name as `same_person.py` compares it, or "" if there is no name.
+
+    Case, accents and hyphens are ignored. The result is stored in `first_name_index`, so a change
+    here needs a migration.
+    """
+    first = written_first_name(fold_name(name or "")) or ""
+    # The words come as a set, so sort them to get the same value every time.
+    return " ".join(sorted(typed_words(first.translate(JOINERS).translate(OTHER_SPELLING))))
 
 
 def words_of_name(name: str) -> set[str]:

@@ -232,7 +232,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         change_log_retention=None,
     )
     def erase_prospect(
-        self, session: Session, vault: Vault, prospect_id: UUID, body: EmptyRequest
+        self, session: Session, prospect_id: UUID, body: EmptyRequest
     ) -> ErasedProspectResponse:
         """Erase a prospect who has not joined, in all services. Statistics are not affected.
 
@@ -241,7 +241,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         lock_identities(session)
         prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
         self.caller.require_recent_auth()
-        erasure.erase_prospect(session, vault, prospect)
+        erasure.erase_prospect(session, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
     @http(

@@ -204,8 +204,8 @@ def erase_records(
     records = _begin_erasure(session, member, lambda unit: can_access(unit) and unit not in spared)
     for member_record in records:
         delete_same_person(session, member_record.id, can_access, spared)
-        erase_applications(session, vault, member_record, spared)
-        erase_signatures(session, vault, member_record, spared)
+        erase_applications(session, member_record, spared)
+        erase_signatures(session, member_record, spared)
         erase_unmatched_nominations(session, vault, member_record, spared)
         erase_files(session, member_record, spared)
     _finish_erasure(session, load_tree(session), records)
@@ -265,14 +265,12 @@ def _finish_erasure(session: Session, tree: Tree, records: Sequence[Member]) -> 
     outbox.append(session, *(MemberErased(member_id=member_id) for member_id in ids))
 
 
-def erase_prospect(
-    session: Session, vault: Vault, prospect: Prospect, spared: Container[str] = ()
-) -> None:
+def erase_prospect(session: Session, prospect: Prospect, spared: Container[str] = ()) -> None:
     """Erase a prospect who has not joined. First take `lock_identities` and lock the prospect."""
     prospect.check_not_joined()
     if prospect.status not in (DELETED, WITHDRAWN):
-        erase_applications(session, vault, prospect, spared)
-        erase_signatures(session, vault, prospect, spared)
+        erase_applications(session, prospect, spared)
+        erase_signatures(session, prospect, spared)
         delete_prospect(session, prospect.id)
         erase_from_changes(session, without_members(session, [prospect.id]))
         # The audit entry names no person, so it has None in place of an id.

@@ -18,12 +18,12 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.security import context
 from services.membership.importing.erasure import in_running_import_condition
-from services.membership.joining.applications.erasure import same_sender_condition
 from services.membership.joining.applications.models import Application
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.same_person import same_sender_condition
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_automatically, erase_records
 from services.membership.register.erasure_wait import ERASURE_WAIT_START
@@ -48,7 +48,7 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     lock_identities(session)
     tree = load_tree(session)
     due = _expired_members(session, tree)
-    batch = due.where(Member.id.not_in(_applicants(session, vault, due))).limit(MEMBERS_PER_BATCH)
+    batch = due.where(Member.id.not_in(_applicants(session, due))).limit(MEMBERS_PER_BATCH)
     members = take_batch(session, batch.with_for_update(skip_locked=True), id_column=Member.id)
     unrequested = []
     for member in members:
@@ -63,14 +63,14 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     return len(members) == MEMBERS_PER_BATCH
 
 
-def _applicants(session: Session, vault: Vault, members: Select[Member]) -> list[UUID]:
+def _applicants(session: Session, members: Select[Member]) -> list[UUID]:
     """Return the ids of the `members` who have applied to rejoin, and wait for an answer."""
     waiting_emails = select(Application.email_index).where(Application.status == "waiting")
     with_same_email = session.scalars(members.where(Member.email_index.in_(waiting_emails))).all()
     applicant_ids = []
     for member in with_same_email:
         # A relative can share the e-mail address, so this condition also compares the first name.
-        own_application = waiting_emails.where(same_sender_condition(vault, member))
+        own_application = waiting_emails.where(same_sender_condition(Application, member))
         if session.scalar(own_application):
             applicant_ids.append(member.id)
     return applicant_ids

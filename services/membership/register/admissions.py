@@ -45,6 +45,7 @@ from services.membership.member_details.identities import caller_unit, lock_iden
 from services.membership.member_details.matches import Duplicate, Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.member_fields import PERSONAL_FIELDS, combine
+from services.membership.member_details.name_words import words_of_name
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
@@ -126,7 +127,7 @@ def _join_at_once(session: Session, tree: Tree, vault: Vault, application: Appli
 def _is_already_member(
     session: Session, tree: Tree, vault: Vault, application: Application
 ) -> bool:
-    """Return whether a current member has the applicant's e-mail address and name."""
+    """Return whether a current member has the applicant's e-mail address and first name."""
     # The public form has no token, so `caller_unit()` is None, and the whole party is searched.
     known = find_member(session, tree, vault, application, visible_unit=caller_unit())
     return known is not None and known.relation == "member"
@@ -278,6 +279,8 @@ def _readmit(
     fields = _personal_fields(application, details)
     changes = filled_in_fields(fields, "phone", "language", "gender", "union")
     stored = vault.decrypt(member.personal)
+    if not words_of_name(details["name"]) <= words_of_name(stored["name"]):
+        changes["name"] = details["name"]  # Such as a new surname, but not a shorter form.
     # The form can make a stored "1980" more exact, as 6 May 1980, but cannot contradict it. A
     # personal number already contains the exact date.
     if not stored.get("personal_number") and includes(stored["birth_date"], details["birth_date"]):

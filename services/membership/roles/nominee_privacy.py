@@ -23,7 +23,7 @@ from infra.domain.organisation.units import load_tree
 from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import NameWord
-from services.membership.member_details.name_words import typed_words, words_of_name
+from services.membership.member_details.name_words import name_parts, typed_words, words_of_name
 from services.membership.member_details.vault import Vault
 from services.membership.roles.nominees import Nomination, NominationContent
 
@@ -71,7 +71,7 @@ def erase_unmatched_nominations(
     own_words = words_of_name(vault.decrypt(member.personal).get("name", ""))
     similar = select(Nomination).where(_similar_name_condition(session, member.id))
     for nomination in session.scalars(similar).all():
-        typed_names = vault.decrypt_as(NominationContent, nomination.content)["name"].split()
+        typed_names = name_parts(vault.decrypt_as(NominationContent, nomination.content)["name"])
         first_name_fits = words_of_name(typed_names[0]) & own_words
         last_name_fits = words_of_name(typed_names[-1]) & own_words
         if first_name_fits and last_name_fits and str(nomination.id) not in spared:

@@ -42,6 +42,7 @@ from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.attempts import count_attempt
 from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import blind_index_of_prefix
+from services.membership.member_details.name_words import name_parts
 from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
@@ -136,8 +137,8 @@ def nominate(
         )
     if request.unit not in tree.path(member.unit):
         raise invalid("unit", "You do not belong to this unit. Use your own, or one above it.")
-    first_name = request.name.split()[0]
-    last_name = request.name.split()[-1]
+    first_name = name_parts(request.name)[0]
+    last_name = name_parts(request.name)[-1]
     nomination = Nomination(
         id=request.id,
         unit=request.unit,

@@ -359,3 +359,26 @@ def test_stored_people_get_the_index_of_their_first_name(open_format: Open) -> N
     expected = blind_index_of_first_name(Vault(CIPHER, blind_index_of_keys(keys)), "Anna-Karin")
     assert dict(stored.read("member", "id first_name_index")) == {member: expected, erased: None}
     assert dict(stored.read("prospect", "id first_name_index")) == {named: expected, nameless: None}
+
+
+@pytest.mark.parametrize("table", ["member", "prospect", "application", "signature"])
+def test_name_with_a_comma_is_indexed_again(open_format: Open, table: str) -> None:
+    stored = open_format("membership", create_format_2)
+    keys = ["01" * 32, "02" * 32]
+    vault = Vault(CIPHER, blind_index_of_keys(keys))
+    stored.add("blind_key", sealed=CIPHER.encrypt({"keys": keys}))
+    stored.add("unit", code="A", kind="party")
+    with stored.database.engine.begin() as connection:
+        migrate._run(connection, migrate.PARTS[-1], "membership", "application_requests")
+    person = {
+        "personal": CIPHER.encrypt({"name": "Berg, Karin"}),
+        "first_name_index": vault.index("first_name", "berg"),
+    }
+    if table == "member":
+        add_member(stored, **person)
+    else:
+        stored.add(table, **person)
+
+    stored.upgrade(KEY)
+
+    assert stored.read(table, "first_name_index") == [vault.index("first_name", "karin")]

@@ -408,7 +408,7 @@ def test_erasure_empties_own_applications_within_reach(
             erase_member(session, vault, member, lambda _: True)
         else:
             show_interest(session, vault, unit="1280")
-            erase_prospect(session, vault, session.scalars(select(Prospect)).one())
+            erase_prospect(session, session.scalars(select(Prospect)).one())
     assert {
         application.id
         for application in session.scalars(select(Application))

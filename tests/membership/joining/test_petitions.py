@@ -349,7 +349,7 @@ def test_prospect_is_exported_and_erased_with_signatures(
     prospect = session.scalars(select(Prospect)).one()
     rows: Any = export_prospect(session, vault, prospect)["signatures"]
     assert [signature["may_contact"] for signature in rows] == [True]
-    erase_prospect(session, vault, prospect)
+    erase_prospect(session, prospect)
     assert drive.rows() == []
 
 

@@ -178,7 +178,7 @@ def test_erasure_finds_the_form_that_was_kept_for_the_mail(
     [member] = members(session)
     update_member(session, member, MemberPatch(name="Siv Öberg"), vault)
     assert form.row.personal
-    erasure.erase_applications(session, vault, member)
+    erasure.erase_applications(session, member)
     assert form.row.personal is None
 
 

@@ -13,7 +13,11 @@ from infra.localisation import clock
 from infra.localisation.country.phones import normalise_phone
 from services.membership.member_details.birth_dates import birth_date_of
 from services.membership.member_details.formats import normalise_email, normalise_personal_number
-from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.name_words import (
+    first_name_of,
+    fold_name,
+    written_first_name,
+)
 from tests.membership.factories.members import personal_number_of
 from tests.support import people
 
@@ -205,3 +209,25 @@ def test_email_normalisation_agrees_with_validation_library(
             normalise_email(text)
     else:
         assert normalise_email(text) == expected
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Svea Provsson",
+        "Provsson, Svea",
+        "von Provsson,Svea Maria",
+        "Svea Provsson, Jr.",
+        "Svea Provsson, d.y.",
+        "Provsson, Svea, Jr.",
+        "Provsson, Jr., Svea",
+        "Svea,",
+    ],
+)
+def test_first_name_is_found_on_either_side_of_a_comma(name: str) -> None:
+    assert written_first_name(name) == "Svea"
+
+
+@pytest.mark.parametrize("name", ["ANNA-KARIN", "Annakarin Berg", "Berg, Anna\u2011Kärin"])
+def test_first_names_are_compared_without_case_accents_and_hyphens(name: str) -> None:
+    assert first_name_of(name) == "annakarin"

@@ -43,7 +43,9 @@ def to_call(database: Database) -> list[UUID]:
     [
         ("Erik Berg", False),
         ("Daniel Berg", False),
+        ("Berg, Erik", False),
         ("Daniela Berg", True),
+        ("Berg, Daniela", True),
         ("DANIÉLA", True),
         ("Daniela Lind", True),
         (None, True),

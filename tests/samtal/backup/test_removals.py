@@ -502,7 +502,7 @@ def test_erasure_is_repeated_with_the_reach_that_it_had(
             pseudonymise(session, tree, vault, member)
         elif erasure == "prospect":
             prospect = session.scalars(select(Prospect).filter_by(unit=BRANCH)).one()
-            erase_prospect(session, vault, prospect)
+            erase_prospect(session, prospect)
         else:
             erase_member(session, vault, member, lambda unit: tree.within(unit, eraser.unit or ""))
         left = list_copies(session)

@@ -19,6 +19,7 @@ from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.name_words import fold_name, typed_words
+from services.membership.member_details.same_person import share_a_name
 from services.membership.register.lists.search import possible_name_conditions
 
 
@@ -96,9 +97,8 @@ def _keep_only_fee(run: Run, row: WorkingRow) -> None:
     values = row.values
     personal = run.decrypt(member.personal)
     number = personal.get("member_number")
-    words = fold_name(personal["name"]).split()
     is_other_number = number and values.member_number and values.member_number != number
-    is_other_name = values.name and set(fold_name(values.name).split()).isdisjoint(words)
+    is_other_name = values.name and not share_a_name(values.name, personal["name"])
     if is_other_number or is_other_name or values.id not in (None, member.id):
         text = "The member with this id or number seems to be another person. Correct the row."
         row.reject(Rejected("other_person", "name", text))

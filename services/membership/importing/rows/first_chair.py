@@ -3,7 +3,6 @@
 Setup stores only a name, an e-mail address and a branch, which the matching row replaces.
 """
 
-import re
 from collections.abc import Sequence
 
 from sqlalchemy import select
@@ -14,22 +13,11 @@ from infra.security import context
 from services.membership.importing.register_row import RegisterRow
 from services.membership.member_details.identities import Indexes
 from services.membership.member_details.member import Member
-from services.membership.member_details.name_words import typed_words
+from services.membership.member_details.same_person import is_same_name
 from services.membership.member_details.vault import Vault
 
 SETUP = "samtal-setup"
 """The `registered_by` of the chair whom `samtal setup` created, until an import matches them."""
-
-
-SAME_SOUNDS = (
-    ("ch|c|q", "k"),
-    ("ph", "f"),
-    ("th", "t"),
-    ("w", "v"),
-    ("z", "s"),
-    ("(?<=[ao])e", ""),
-    (r"(.)\1", r"\1"),
-)
 
 
 def is_unmatched_first_chair(member: Member) -> bool:
@@ -58,19 +46,3 @@ def is_first_chairs_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
     personal = vault.decrypt(member.personal)
     has_address = row.email.casefold() == (personal.get("email") or "").casefold()
     return has_address and is_same_name(row.name, personal["name"])
-
-
-def is_same_name(name: str, other: str) -> bool:
-    """Return whether two names are the same apart from spelling, word order or extra names.
-
-    A family may share an e-mail address, so a common surname or a similar first name is not enough.
-    """
-    shorter, longer = sorted((_sounds(name), _sounds(other)), key=len)
-    return shorter <= longer and len(shorter) >= min(2, len(longer))
-
-
-def _sounds(name: str) -> set[str]:
-    text = " ".join(typed_words(name))
-    for pattern, replacement in SAME_SOUNDS:
-        text = re.sub(pattern, replacement, text)
-    return set(text.split())

@@ -29,7 +29,6 @@ from services.membership.importing.register_row import RegisterRow
 from services.membership.importing.rows.first_chair import (
     find_awaiting,
     is_first_chairs_row,
-    is_same_name,
 )
 from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.birth_dates import birth_date_of
@@ -49,6 +48,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
 from services.membership.member_details.name_words import fold_name, typed_words
 from services.membership.member_details.request_details import personal_part
+from services.membership.member_details.same_person import is_same_name
 from services.membership.member_details.vault import Vault
 from services.membership.register.derived_ids import find_earlier_ids
 from services.membership.register.fee_system.changes import UnsentChange

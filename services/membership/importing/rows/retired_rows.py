@@ -14,7 +14,7 @@ from services.membership.importing.rows.working_row import Run, WorkingRow
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.member import Member
 from services.membership.member_details.merged_records import remaining_record
-from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.same_person import share_a_name
 from services.membership.register.fee_system.changes import read_replaced
 from services.membership.register.merging.payments import record_retired_payment
 
@@ -44,8 +44,8 @@ def _check_is_payment(run: Run, row: WorkingRow, remaining: Member) -> None:
 def _check_same_person(run: Run, row: WorkingRow, remaining: Member) -> None:
     """Raise Rejected if the row seems to be about somebody else, such as after a typing error."""
     values = row.values
-    words = fold_name(run.decrypt(remaining.personal)["name"]).split()
-    is_other_name = values.name and set(fold_name(values.name).split()).isdisjoint(words)
+    name = run.decrypt(remaining.personal)["name"]
+    is_other_name = values.name and not share_a_name(values.name, name)
     numbers = {row.member.personal_number_index, remaining.personal_number_index} - {None}
     number = row.indexes.get("personal_number_index")
     is_other_number = number and numbers and number not in numbers

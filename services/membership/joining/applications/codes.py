@@ -31,6 +31,7 @@ from services.membership.joining.applications.schemas import (
 )
 from services.membership.joining.proofs import AcceptedCode, MailedLinkRequest, create_proof
 from services.membership.member_details.member import Member
+from services.membership.member_details.same_person import same_sender_condition
 from services.membership.member_details.vault import Vault
 
 SIGN_IN_GRACE = timedelta(minutes=5)
@@ -118,12 +119,9 @@ def preview_form(
 
 def invalidate_codes(session: Session, application: Application) -> None:
     """Invalidate the codes of all forms with this applicant's e-mail address and first name."""
-    same = {
-        "email_index": application.email_index,
-        "first_name_index": application.first_name_index,
-    }
+    same_condition = same_sender_condition(Application, application)
     # A code stops working when its attempts are used up.
-    session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
+    session.execute(update(Application).where(same_condition).values(attempts=MAX_ATTEMPTS))
 
 
 def redeem_sign_in_token(session: Session, token: str) -> UUID:

@@ -1,8 +1,8 @@
-"""Finds the public forms that a person has sent, and erases their joining forms."""
+"""Erases the joining forms that a person has sent."""
 
 from collections.abc import Container
 
-from sqlalchemy import ColumnElement, false, select, update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database.queries import subtree_condition
@@ -13,27 +13,14 @@ from infra.programme.retention import RETENTION
 from services.membership.joining.applications.models import (
     Application,
 )
-from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.identities import caller_unit
 from services.membership.member_details.member import Member
-from services.membership.member_details.name_index import blind_index_of_first_name
-from services.membership.member_details.vault import Vault
-
-
-def same_sender_condition(
-    vault: Vault, person: Member | Prospect, form: type[Application | Signature] = Application
-) -> ColumnElement[bool]:
-    """SQL condition: the form has the person's e-mail address and first name."""
-    if person.email_index is None:
-        return false()
-    name = vault.decrypt(person.personal or b"").get("name") or ""
-    same_name_condition = form.first_name_index == blind_index_of_first_name(vault, name)
-    return (form.email_index == person.email_index) & same_name_condition
+from services.membership.member_details.same_person import same_sender_condition
 
 
 def erase_applications(
-    session: Session, vault: Vault, person: Member | Prospect, spared: Container[str] = ()
+    session: Session, person: Member | Prospect, spared: Container[str] = ()
 ) -> None:
     """Erase the personal data in the joining forms that have the person's e-mail and first name.
 
@@ -44,7 +31,9 @@ def erase_applications(
     # A new member gets the id of their form. A form that used a proof keeps its details after the
     # person has joined, so find it by that id too, in case their name or e-mail has changed since.
     joined_by_condition = (Application.id == person.id) & Application.used_proof
-    forms = select(Application.id).where(same_sender_condition(vault, person) | joined_by_condition)
+    forms = select(Application.id).where(
+        same_sender_condition(Application, person) | joined_by_condition
+    )
     if callers_unit := caller_unit():
         forms = forms.where(subtree_condition(Application.unit, load_tree(session), callers_unit))
     ids = [form_id for form_id in session.scalars(forms) if str(form_id) not in spared]

@@ -25,6 +25,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import LONG_PREFIX, NameWord
 from services.membership.member_details.name_words import typed_words, words_of_name
 from services.membership.member_details.postal_codes import normalise_postal_code
+from services.membership.member_details.same_person import is_part_of_name
 from services.membership.member_details.vault import PersonalData, Vault
 
 
@@ -91,7 +92,7 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
         return []
     applicants_name = details["name"]
     members_name = known["name"]
-    is_namesake = _is_part_of(applicants_name, members_name) or _is_part_of(
+    is_namesake = is_part_of_name(applicants_name, members_name) or is_part_of_name(
         members_name, applicants_name
     )
     reasons: list[Reason] = []
@@ -118,13 +119,3 @@ def _has_same_street_or_postal_code(details: Details, known: PersonalData) -> bo
 
 def _compact(postal_code: str | None) -> str:
     return normalise_postal_code(postal_code or "").replace(" ", "")
-
-
-def _is_part_of(name: str, full_name: str) -> bool:
-    """Return whether `name` has at least two words, and all of them occur in `full_name`.
-
-    For example, "Annakarin Berg" is part of "Anna-Karin Maria Berg". `typed_words` only splits a
-    text into words, whereas `words_of_name` adds other spellings, such as without the hyphen.
-    """
-    words = typed_words(name)
-    return len(words) > 1 and words <= words_of_name(full_name)

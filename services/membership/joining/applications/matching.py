@@ -17,11 +17,10 @@ from services.membership.joining.applications.models import (
 from services.membership.joining.applications.schemas import KnownMember
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
 from services.membership.joining.prospects.queries import without_members
-from services.membership.joining.prospects.same_person import same_first_name_condition
 from services.membership.member_details.matches import blocks_registration
 from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import blind_index_of_first_name
-from services.membership.member_details.name_words import fold_name
+from services.membership.member_details.same_person import is_same_sender, same_first_name_condition
 from services.membership.member_details.vault import Vault
 
 
@@ -34,10 +33,10 @@ def find_member(
 
     The result's `relation` is the first of these that fits somebody:
 
-    - `member`: a current member with the same name, so the applicant has already joined. A record
-      that an officer in Lund entered does not count for an application to Malmö, because a fake
-      record could otherwise stop a person from joining anywhere (`blocks_registration`).
-    - `former_member`: a former member with the same name.
+    - `member`: a current member with the same first name, so the applicant has already joined. A
+      record that an officer in Lund entered does not count for an application to Malmö, because a
+      fake record could otherwise stop a person from joining anywhere (`blocks_registration`).
+    - `former_member`: a former member with the same first name.
     - `same_address`: anybody else with the e-mail address, such as a relative.
     """
     details = details_of(vault, application)
@@ -47,15 +46,12 @@ def find_member(
         for member in session.scalars(query.order_by(Member.id))
         if visible_unit is None or tree.within(member.unit, visible_unit)
     ]
-    name = fold_name(details["name"])
-    namesakes = [
-        member for member in members if fold_name(_decrypt_name(vault, member.personal)) == name
-    ]
-    for member in namesakes:
+    own = [member for member in members if is_same_sender(details, vault.decrypt(member.personal))]
+    for member in own:
         is_current = member.status == "member"
         if is_current and blocks_registration(tree, member, application.unit, visible_unit):
             return KnownMember(member_id=member.id, relation="member")
-    for member in namesakes:
+    for member in own:
         if member.status == "left":
             return KnownMember(member_id=member.id, relation="former_member")
     for member in members:
@@ -99,7 +95,9 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     candidate_condition = Prospect.email_index == email_index
     if details["interest_token"]:
         candidate_condition |= _only_source_condition(bytes.fromhex(details["interest_token"]))
-    name_condition = same_first_name_condition(blind_index_of_first_name(vault, details["name"]))
+    name_condition = same_first_name_condition(
+        Prospect, blind_index_of_first_name(vault, details["name"])
+    )
     query = select(Prospect).where(
         candidate_condition, name_condition, Prospect.personal.is_not(None)
     )
@@ -123,7 +121,3 @@ def _only_source_condition(token_digest: bytes) -> ColumnElement[bool]:
     )
     # `confirmed` means that an officer or a petition signature has also registered the person.
     return Prospect.id.in_(prospect_of_form) & ~other_forms_condition & ~Prospect.confirmed
-
-
-def _decrypt_name(vault: Vault, personal: bytes | None) -> str:
-    return vault.decrypt(personal or b"").get("name") or ""

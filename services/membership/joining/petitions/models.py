@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated, NotRequired, TypedDict
 from uuid import UUID
 
-from sqlalchemy import JSON, LargeBinary, String, Text
+from sqlalchemy import JSON, ColumnElement, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.core.errors import Conflict
@@ -15,6 +15,7 @@ from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
 from infra.validation.fields import StrictInt, UnitCode
 from services.membership.events import MembershipEvent
+from services.membership.member_details.same_person import same_first_name_condition
 
 MAX_PAPER = 1_000_000
 
@@ -91,8 +92,8 @@ class Signature(MailedCode):
 
     `personal` holds the encrypted SignerData. `token_digest` and `link_digest` are hashes of two
     tokens: one in the signer's browser, and one in a link mailed to them. `mailbox_index` is a hash
-    of the petition and the mailbox, and `signer_index` of those and the name. Exporting or erasing
-    a person's data finds the row by the hashes `email_index` and `first_name_index`.
+    of the petition and the mailbox, and tells who the signer is together with `first_name_index`.
+    Only format 3 reads `signer_index`. Export and erasure go by `email_index` and the first name.
     """
 
     __tablename__ = "signature"
@@ -111,6 +112,12 @@ class Signature(MailedCode):
 
 
 SIGNED_CONDITION = Signature.signed_on.is_not(None)
+
+
+def same_signer_condition(mailbox_index: bytes, first_name_index: bytes) -> ColumnElement[bool]:
+    """SQL condition: the row is from the same person, and for the same petition."""
+    name_condition = same_first_name_condition(Signature, first_name_index)
+    return (Signature.mailbox_index == mailbox_index) & name_condition
 
 
 @dataclass(frozen=True, kw_only=True)

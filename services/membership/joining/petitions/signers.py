@@ -19,7 +19,6 @@ from infra.programme.tree import ROOT
 from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
-from services.membership.joining.applications.erasure import same_sender_condition
 from services.membership.joining.petitions.models import (
     SIGNED_CONDITION,
     Petition,
@@ -33,6 +32,7 @@ from services.membership.member_details.access_log import Access
 from services.membership.member_details.identities import caller_unit
 from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
+from services.membership.member_details.same_person import same_sender_condition
 from services.membership.member_details.vault import Vault
 
 DELETE_BATCH_SIZE = 500
@@ -108,7 +108,7 @@ def delete_expired_signatures(session: Session) -> bool:
 
 
 def erase_signatures(
-    session: Session, vault: Vault, person: Member | Prospect, spared: Container[str] = ()
+    session: Session, person: Member | Prospect, spared: Container[str] = ()
 ) -> None:
     """Delete a person's signatures on the petitions of the caller's units.
 
@@ -116,7 +116,7 @@ def erase_signatures(
     someone's name and e-mail address, erase it, and see from the count whether that person signed.
     """
     reached_condition = subtree_condition(Petition.unit, load_tree(session), caller_unit() or ROOT)
-    sender_condition = same_sender_condition(vault, person, Signature)
+    sender_condition = same_sender_condition(Signature, person)
     petitions = select(Petition.id).where(reached_condition)
     found = select(Signature.id).where(sender_condition, Signature.petition_id.in_(petitions))
     ids = [found_id for found_id in session.scalars(found) if str(found_id) not in spared]
@@ -135,7 +135,7 @@ def export_signatures(
     callers_unit = None if is_own else caller_unit()
     entering_unit = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
-    query = query.where(same_sender_condition(vault, person, Signature), SIGNED_CONDITION).order_by(
+    query = query.where(same_sender_condition(Signature, person), SIGNED_CONDITION).order_by(
         Signature.id
     )
     return [

@@ -15,10 +15,10 @@ from infra.programme.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestSubmission, Prospect
 from services.membership.joining.prospects.queries import to_contact_condition
 from services.membership.joining.prospects.retention import delete_prospect
-from services.membership.joining.prospects.same_person import same_first_name_condition
 from services.membership.joining.prospects.use_cases import blind_index_of_mailbox
 from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.member import Member
+from services.membership.member_details.same_person import same_first_name_condition
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import word_condition
 
@@ -68,7 +68,7 @@ def withdraw_consent(session: Session, prospect: Prospect) -> None:
             expires_at=clock.now() + RETENTION.withdrawn_consents,
         )
     )
-    same_person_condition = same_first_name_condition(prospect.first_name_index)
+    same_person_condition = same_first_name_condition(Prospect, prospect.first_name_index)
     query = select(Prospect, same_person_condition).where(
         Prospect.mailbox_index == prospect.mailbox_index,
         or_(Prospect.email_index == prospect.email_index, ~_CONFIRMED_CONDITION),

@@ -5,7 +5,7 @@ from functools import cache
 from typing import cast
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, or_, select
+from sqlalchemy import ColumnElement, Select, exists, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
@@ -19,12 +19,12 @@ from services.membership.joining.prospects.models import (
     Prospect,
     ProspectData,
 )
-from services.membership.joining.prospects.same_person import (
-    same_as_member_condition,
-    same_first_name_condition,
-)
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.member_details.member import Member
+from services.membership.member_details.same_person import (
+    same_person_condition,
+    same_person_conditions,
+)
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import word_condition
 
@@ -90,17 +90,9 @@ def find_same_members(session: Session, tree: Tree, prospect: Prospect) -> Seque
 
     Only the prospect's unit and its sub-units are searched.
     """
-    same_contact_condition = or_(
-        Member.email_index == Prospect.email_index, Member.phone_index == Prospect.phone_index
-    )
-    query = select(Member.id).join_from(Prospect, Member, same_contact_condition)
-    return session.scalars(
-        query.where(
-            Prospect.id == prospect.id,
-            same_first_name_condition(Member.first_name_index),
-            subtree_condition(Member.unit, tree, prospect.unit),
-        )
-    ).all()
+    in_unit_condition = subtree_condition(Member.unit, tree, prospect.unit)
+    query = select(Member.id).where(same_person_condition(Member, prospect), in_unit_condition)
+    return session.scalars(query).all()
 
 
 def to_contact_condition() -> ColumnElement[bool]:
@@ -122,9 +114,11 @@ def _known_member_condition() -> ColumnElement[bool]:
     """
     home = aliased(Unit)
     parent = aliased(Unit)
-    return same_as_member_condition(
+    conditions = (
         home.code == Member.unit,
         parent.code == home.parent,
         # The member's unit and the units above it, such as an association, its branch and district.
         Prospect.unit.in_((home.code, parent.code, parent.parent, ROOT)),
     )
+    ways = same_person_conditions(Member, Prospect)
+    return or_(*(exists().where(way, *conditions) for way in ways))

@@ -21,11 +21,11 @@ from services.membership.joining.prospects.models import (
     Prospect,
 )
 from services.membership.joining.prospects.queries import without_members
-from services.membership.joining.prospects.same_person import same_as_member_condition
 from services.membership.member_details.contact_flags import delete_flags
 from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import erase_prospect_names
 from services.membership.member_details.permissions import UnitAccessCheck
+from services.membership.member_details.same_person import same_person_condition
 from services.membership.member_details.vault import Vault
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
@@ -90,13 +90,9 @@ def delete_same_person(
     The list of people to contact hides prospects who match a member. Without this deletion, they
     would reappear in the list once the member is erased.
     """
-    email = select(Member.email_index).filter_by(id=member_id).scalar_subquery()
-    phone = select(Member.phone_index).filter_by(id=member_id).scalar_subquery()
-    query = select(Prospect.id, Prospect.unit).where(
-        # The first condition is redundant, but spares the database from trying every prospect.
-        (Prospect.email_index == email) | (Prospect.phone_index == phone),
-        same_as_member_condition(Member.id == member_id),
-    )
+    indexes = select(Member.email_index, Member.phone_index, Member.first_name_index)
+    member = session.execute(indexes.filter_by(id=member_id)).one()
+    query = select(Prospect.id, Prospect.unit).where(same_person_condition(Prospect, member))
     rows = session.execute(query)
     prospects = [row.id for row in rows if can_access(row.unit) and str(row.id) not in spared]
     _erase(session, prospects, status=DELETED)

@@ -9,7 +9,7 @@ does that, because anybody can type another person's e-mail address or phone num
 from datetime import UTC, date
 from typing import cast
 
-from sqlalchemy import or_, select, update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, Created, advisory_lock
@@ -28,12 +28,12 @@ from services.membership.joining.prospects.models import (
     Prospect,
     ProspectData,
 )
-from services.membership.joining.prospects.same_person import same_first_name_condition
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.name_index import replace_prospect_name
 from services.membership.member_details.name_words import first_name_of
 from services.membership.member_details.request_details import union_data
+from services.membership.member_details.same_person import same_person_condition
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
 
@@ -172,20 +172,14 @@ def _personal_part(request: ProspectRequest) -> ProspectData:
 
 def _lock_same_person(session: Session, requested: Prospect) -> Prospect | None:
     """Lock and return the unit's undecided prospect who is the same person, if any."""
-    contact_conditions = []
-    if requested.email_index is not None:
-        contact_conditions.append(Prospect.email_index == requested.email_index)
-    if requested.phone_index is not None:
-        contact_conditions.append(Prospect.phone_index == requested.phone_index)
-    if not contact_conditions:
+    if requested.email_index is None and requested.phone_index is None:
         return None
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
     query = select(Prospect).where(
         Prospect.unit == requested.unit,
         Prospect.status.in_(OPEN_STATUSES),
-        or_(*contact_conditions),
-        same_first_name_condition(requested.first_name_index),
+        same_person_condition(Prospect, requested),
     )
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 

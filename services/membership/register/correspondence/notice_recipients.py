@@ -17,13 +17,13 @@ from infra.localisation import clock
 from services.membership.joining.applications.settings import get_fee
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
+from services.membership.member_details.name_words import written_first_name
 from services.membership.member_details.vault import Vault
 from services.membership.register.address_models import (
     FormerAddressData,
     MembershipNotice,
     SignInChange,
 )
-from services.membership.register.correspondence.recipients import first_name
 
 ADDRESS_CHANGE_PURPOSE = "Reporting a change of address"
 NOTICE_PURPOSE = "Sending mail: membership_changed"
@@ -84,7 +84,7 @@ def read_notice(
     recipient = Recipient(
         person_id=notice.id,
         unit=notice.unit,
-        first_name=first_name(personal.get("name", "")),
+        first_name=written_first_name(personal.get("name", "")),
         email=email,
         address_id=notice.id,
         fee=get_fee(session),

@@ -4,7 +4,8 @@ import pytest
 
 from infra.database import Database
 from infra.security import context
-from services.membership.importing.rows.first_chair import SETUP, is_same_name
+from services.membership.importing.rows.first_chair import SETUP
+from services.membership.member_details.same_person import is_same_name
 from services.membership.member_details.vault import Vault
 from tests.membership.factories.imports import DEPARTURE, Register
 

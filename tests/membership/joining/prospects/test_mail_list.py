@@ -158,7 +158,7 @@ def test_former_prospect_leaves_the_list(session: Session, vault: Vault, change:
     elif change == "joined":
         Form(session, vault).confirm()
     else:
-        erase_prospect(session, vault, prospect)
+        erase_prospect(session, prospect)
     assert listed(session, member_ids=[prospect.id]) == []
 
 

@@ -120,7 +120,7 @@ def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) 
     with database.transaction() as session:
         assert export_flags(session, vault, member_id)[0]["kind"] == "opt_out_turned_off"
         erase_member(session, vault, session.get_one(Member, member_id), lambda _: True)
-        erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
+        erase_prospect(session, session.get_one(Prospect, prospect_id))
     for person_id in (member_id, prospect_id):
         report(database, person_id, "off", 1)
     with database.read_only() as session:

@@ -5,6 +5,8 @@ The mail has the code both as digits and in a link. A request from the link name
 Either way, `try_link` and `try_code` count a wrong guess against the form's MAX_ATTEMPTS.
 """
 
+from operator import attrgetter
+
 from sqlalchemy import and_
 from sqlalchemy.orm import Session
 
@@ -37,7 +39,8 @@ def try_signature_code(
     if form_with_code is None:
         return None
     form = browser_form or form_with_code
-    is_other_signers_code = form_with_code.signer_index != form.signer_index
+    signer = attrgetter("mailbox_index", "first_name_index")
+    is_other_signers_code = signer(form_with_code) != signer(form)
     if is_other_signers_code:
         # A code must work only once. `confirm_form` will delete Eva's forms with their codes, but
         # not Bo's, so his code is invalidated here, by using up its attempts.

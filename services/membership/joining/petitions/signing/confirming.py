@@ -2,7 +2,7 @@
 
 A form and a signature are both `Signature` rows, but only a signature has `signed_on`.
 
-A signer is a name together with a mailbox (`signer_index`), so Eva and Bo can both sign from
+A signer is a first name together with a mailbox, so Eva and Bo can both sign from
 family@example.org. If Eva signs again, her new form only updates her signature, and is deleted.
 She gets the same responses as the first time, so that nobody can find out who has signed.
 
@@ -27,13 +27,14 @@ from services.membership.joining.petitions.models import (
     Signature,
     SignaturesCounted,
     SignerData,
+    same_signer_condition,
 )
 from services.membership.joining.petitions.signing.mails import mail_code_or_receipt
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault
 
 MAX_SIGNERS_PER_MAILBOX = 4
-"""How many differently named people, such as a family, can sign from one mailbox."""
+"""How many people with different first names, such as a family, can sign from one mailbox."""
 
 
 def confirm_form(
@@ -41,7 +42,7 @@ def confirm_form(
 ) -> Signature:
     """Confirm a form for the browser that holds `token`, and return the signature.
 
-    If this name has signed from this mailbox, only the details are updated. Raises Conflict if
+    If this person has signed from this mailbox, only the details are updated. Raises Conflict if
     MAX_SIGNERS_PER_MAILBOX other people have signed from the mailbox.
     """
     petition, form = _lock_petition_of_form(session, form_id, token)
@@ -50,8 +51,8 @@ def confirm_form(
     petition.check_open(tree)
     details = vault.decrypt_as(SignerData, form.personal)
     via = details.pop("via")  # Whose personal link the signer followed. A signature omits this.
-    same_signer_condition = Signature.signer_index == form.signer_index
-    signature = session.scalar(select(Signature).where(same_signer_condition, SIGNED_CONDITION))
+    signer_condition = same_signer_condition(form.mailbox_index, form.first_name_index)
+    signature = session.scalar(select(Signature).where(signer_condition, SIGNED_CONDITION))
     if signature is None:
         _turn_into_signature(session, petition, form)
         signature = form
@@ -61,7 +62,7 @@ def confirm_form(
     signature.email_index = form.email_index
     signature.personal = vault.encrypt(details)
     session.flush()
-    session.execute(delete(Signature).where(same_signer_condition, ~SIGNED_CONDITION))
+    session.execute(delete(Signature).where(signer_condition, ~SIGNED_CONDITION))
     if details["may_contact"]:
         register_confirmed_prospect(
             session,

@@ -9,7 +9,7 @@ withdraw the signature.
 
 import secrets
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict
@@ -21,7 +21,12 @@ from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.security.link_tokens import digest
 from services.membership.events import MailRequested
-from services.membership.joining.petitions.models import Petition, Signature, SignerData
+from services.membership.joining.petitions.models import (
+    Petition,
+    Signature,
+    SignerData,
+    same_signer_condition,
+)
 from services.membership.joining.petitions.schemas import SignatureRequest
 from services.membership.joining.petitions.signing.confirming import confirm_form
 from services.membership.joining.petitions.signing.mails import mail_code_or_receipt
@@ -76,12 +81,15 @@ def _store_form(
     petition = get_row(session, Petition, request.petition_id, lock=True)
     mailbox = mailbox_of(request.email)
     signer_index = vault.index("signer.name", f"{petition.id} {mailbox} {fold_name(request.name)}")
+    mailbox_index = vault.index("signer", f"{petition.id} {mailbox}")
+    first_name_index = blind_index_of_first_name(vault, request.name)
+    signer_condition = same_signer_condition(mailbox_index, first_name_index)
     details = SignerData(
         name=request.name,
         email=request.email,
         may_contact=request.may_contact,
         language=request.language,
-        link_token=_find_or_create_link_token(session, vault, signer_index),
+        link_token=_find_or_create_link_token(session, vault, signer_condition),
     )
     if stored := find_form(session, request.token):
         _check_same_form(vault, stored, petition, details)
@@ -101,10 +109,10 @@ def _store_form(
         personal=vault.encrypt(details | {"via": via}),
         token_digest=digest(request.token),
         link_digest=digest(details["link_token"]),
-        mailbox_index=vault.index("signer", f"{petition.id} {mailbox}"),
+        mailbox_index=mailbox_index,
         signer_index=signer_index,
         email_index=vault.index("email", request.email.casefold()),
-        first_name_index=blind_index_of_first_name(vault, request.name),
+        first_name_index=first_name_index,
         is_mailed=_count_mail_if_under_limit(session, vault, mailbox, ip_address),
         sent_at=clock.now(),
     )
@@ -137,13 +145,15 @@ def find_form(session: Session, token: str) -> Signature | None:
     return session.scalar(select(Signature).filter_by(token_digest=digest(token)))
 
 
-def _find_or_create_link_token(session: Session, vault: Vault, signer_index: bytes) -> str:
+def _find_or_create_link_token(
+    session: Session, vault: Vault, signer_condition: ColumnElement[bool]
+) -> str:
     """Return the random token for a signer's link, which is the same in all their mails.
 
     The petition must be locked.
     """
     earlier = session.scalar(
-        select(Signature.personal).filter_by(signer_index=signer_index).limit(1)
+        select(Signature.personal).where(signer_condition).order_by(Signature.id).limit(1)
     )
     if earlier:
         return vault.decrypt_as(SignerData, earlier)["link_token"]

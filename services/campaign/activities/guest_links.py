@@ -97,8 +97,6 @@ def withdraw_guest_signup(
     with grouped_announcements(session):
         for series_date, its_signup in dates:
             cancel_signup(session, series_date, its_signup.id)
-            # The mark lets the guest restore this date by sending the public form again.
-            its_signup.cancelled_by_guest = True
     return _describe(session, activity, signup)
 
 

@@ -91,7 +91,7 @@ def register_interest(
         activity_id=request.activity_id,
         series=request.series,
         has_same_name=has_same_name(vault, prospect, request),
-        added_phone=add_missing_phone(session, vault, prospect, request),
+        added_phone=add_missing_phone(session, vault, prospect, request, earlier),
     )
     if request.activity_id:
         _sign_up(session, vault, request, submission, earlier)

@@ -1,11 +1,13 @@
 """Decides which prospect a public interest form belongs to, and registers a new one if needed.
 
-A form is matched only with the unit's prospects who came by the same form, and never with a member
-or with a prospect whom only an officer registered. Two forms are from one person if they have the
-same e-mail address and first name. Without an e-mail address, all details must be the same.
+A form with a proof of its e-mail address belongs to any prospect of the unit who is the same person
+(`same_person.py`), such as somebody who has just signed a petition. Without a proof, it is matched
+only with prospects who have sent the form before, and without an e-mail address, all details must
+be the same. It is never matched with a member.
 
 Anybody can type anybody's details into the form, so a form never changes a prospect's name or
-contact details. It can add a missing phone number, which goes if that form is withdrawn.
+contact details. It can add a missing phone number, which goes if that form is withdrawn. Once
+somebody has vouched for the prospect, that takes a proof too.
 
 A prospect is *undecided* until they have joined or declined (OPEN_STATUSES).
 """
@@ -14,15 +16,17 @@ from collections.abc import Sequence
 from typing import Literal
 from uuid import UUID, uuid5
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.joining.personal_links import find_recruiter
+from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
+    VOUCHED_CONDITION,
     InterestSubmission,
     Prospect,
 )
@@ -42,6 +46,8 @@ MAX_PROSPECTS_PER_CONTACT = 5
 Several are allowed because a family can share a phone.
 """
 
+FROM_FORM_CONDITION = Prospect.from_public_form.expression
+
 
 def find_or_register_prospect(
     session: Session,
@@ -53,11 +59,24 @@ def find_or_register_prospect(
 ) -> Prospect:
     """Return the form's prospect. `person_index` is a hash of its unit, name, phone and e-mail."""
     return (
-        _lock_earlier_sender(session, person_index)
-        or _lock_by_email_and_first_name(session, vault, request)
+        _lock_owner_of_proof(session, vault, request)
+        or _lock_earlier_sender(session, person_index)
+        or _lock_by_email_and_first_name(session, vault, request, FROM_FORM_CONDITION)
         or _lock_substitute_if_over_limit(session, vault, request)
         or _register_new_prospect(session, tree, vault, request, notice_version)
     )
+
+
+def _lock_owner_of_proof(
+    session: Session, vault: Vault, request: InterestRequest
+) -> Prospect | None:
+    """Lock and return the prospect who was registered in another way, if the form is proven."""
+    if not is_valid_proof(vault, request.proof, request.email):
+        return None
+    prospect = _lock_by_email_and_first_name(session, vault, request, VOUCHED_CONDITION)
+    if prospect:
+        prospect.confirmed = True  # Withdrawing the form must keep the prospect.
+    return prospect
 
 
 def _lock_earlier_sender(session: Session, person_index: bytes) -> Prospect | None:
@@ -68,11 +87,11 @@ def _lock_earlier_sender(session: Session, person_index: bytes) -> Prospect | No
 
 
 def _lock_by_email_and_first_name(
-    session: Session, vault: Vault, request: InterestRequest
+    session: Session, vault: Vault, request: InterestRequest, among: ColumnElement[bool]
 ) -> Prospect | None:
     if request.email is None:
         return None
-    for prospect in _lock_prospects_sharing(session, vault, request, "email"):
+    for prospect in _lock_prospects_sharing(session, vault, request, "email", among):
         if is_same_sender(vars(request), decrypt_personal(vault, prospect)):
             return prospect
     return None
@@ -83,9 +102,16 @@ def has_same_name(vault: Vault, prospect: Prospect, request: InterestRequest) ->
 
 
 def add_missing_phone(
-    session: Session, vault: Vault, prospect: Prospect, request: InterestRequest
+    session: Session,
+    vault: Vault,
+    prospect: Prospect,
+    request: InterestRequest,
+    earlier: Sequence[InterestSubmission],
 ) -> bool:
     """Give the form's phone number to its sender's prospect if that has none. True if it did."""
+    is_vouched_for = prospect.confirmed or any(form.confirmed_at for form in earlier)
+    if is_vouched_for and not is_valid_proof(vault, request.proof, request.email):
+        return False
     personal = decrypt_personal(vault, prospect)
     if personal.get("phone") or not is_same_sender(vars(request), personal):
         return False
@@ -124,15 +150,19 @@ def _usable_phone(session: Session, vault: Vault, request: InterestRequest) -> s
 
 
 def _lock_prospects_sharing(
-    session: Session, vault: Vault, request: InterestRequest, field: Literal["phone", "email"]
+    session: Session,
+    vault: Vault,
+    request: InterestRequest,
+    field: Literal["phone", "email"],
+    among: ColumnElement[bool] = FROM_FORM_CONDITION,
 ) -> Sequence[Prospect]:
-    """Return the unit's undecided prospects from the public form with the same `field`."""
+    """Return the unit's undecided prospects with the same `field`, by default the form's own."""
     column = Prospect.phone_index if field == "phone" else Prospect.email_index
     query = select(Prospect).where(
         column == vault.index(field, getattr(request, field).casefold()),
         Prospect.unit == request.unit,
         Prospect.status.in_(OPEN_STATUSES),
-        Prospect.from_public_form,
+        among,
     )
     return session.scalars(query.order_by(Prospect.id).with_for_update()).all()
 

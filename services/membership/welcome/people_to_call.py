@@ -20,6 +20,7 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.asks import latest_asks
 from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import former_member_condition
 from services.membership.joining.prospects.schemas import Wish
 from services.membership.joining.prospects.submissions import wishes_of
 from services.membership.member_details.actor_names import Names
@@ -71,9 +72,12 @@ class OpenMentorship:
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectToCall:
+    """`was_member` means that the prospect is a former member of the unit, who may come back."""
+
     source: Annotated[str, ChoiceField(*SOURCES)]
     registered_on: date
     declined: bool
+    was_member: bool
     wishes: list[Wish]
 
 
@@ -146,8 +150,9 @@ def _describe_prospects(
     wishes = wishes_of(view.session, ids)
     asks = latest_asks(view.session, ids)
     callers = _caller_names(view, asks)
-    query = select(Prospect, *_flag_conditions(Prospect)).where(Prospect.id.in_(ids))
-    for prospect, email_bounced, do_not_call in view.session.execute(query).all():
+    query = select(Prospect, former_member_condition(), *_flag_conditions(Prospect))
+    rows = view.session.execute(query.where(Prospect.id.in_(ids))).all()
+    for prospect, was_member, email_bounced, do_not_call in rows:
         if not tree.within(prospect.unit, unit):
             continue
         call = None
@@ -162,6 +167,7 @@ def _describe_prospects(
             ProspectToCall,
             prospect,
             declined=prospect.status == "declined",
+            was_member=was_member,
             wishes=wishes[prospect.id],
         )
         yield PersonToCall(

@@ -14,7 +14,7 @@ from services.campaign.activities.guest_links import (
 from services.campaign.activities.models import Activity
 from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.signups.schemas import SignupRequest
-from services.campaign.activities.signups.use_cases import count_signups, sign_up
+from services.campaign.activities.signups.use_cases import cancel_signup, count_signups, sign_up
 from tests.campaign.activities.participants import CIPHER, GUEST, guest_token
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA
@@ -43,6 +43,17 @@ def test_guest_can_sign_up_again_on_the_public_page(session: Session) -> None:
     assert count_signups(session, [activity.id])[activity.id].prospects == 0
 
     sign_up_prospect(session, activity.id, GUEST, signup_id)
+    assert count_signups(session, [activity.id])[activity.id].prospects == 1
+
+
+def test_guest_whom_an_officer_removed_can_sign_up_again(session: Session) -> None:
+    activity = make_activity(session)
+    signup_id = uuid4()
+    sign_up_prospect(session, activity.id, GUEST, signup_id)
+    cancel_signup(session, activity, signup_id)
+
+    sign_up_prospect(session, activity.id, GUEST, signup_id)
+
     assert count_signups(session, [activity.id])[activity.id].prospects == 1
 
 

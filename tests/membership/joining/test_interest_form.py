@@ -21,6 +21,7 @@ from services.membership.joining.interest_schemas import InterestRequest
 from services.membership.joining.interest_senders import MAX_PROSPECTS_PER_CONTACT
 from services.membership.joining.mailed_links import InvitedSignupRequest, sign_up_invited
 from services.membership.joining.personal_links import get_link
+from services.membership.joining.proofs import create_proof
 from services.membership.joining.prospects.linking import claim_prospect, lock_prospects
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.retention import delete_old_prospects
@@ -36,7 +37,7 @@ from services.membership.organisation.units import lock_tree
 from services.membership.register.correspondence.recipients import get_recipients
 from services.membership.welcome.prospect_to_active import describe_path
 from tests.membership.factories.members import published_events
-from tests.membership.factories.prospects import create_prospect
+from tests.membership.factories.prospects import create_prospect, stored_prospect
 from tests.support.concurrency import run_overlapping
 
 pytestmark = pytest.mark.slow
@@ -381,6 +382,36 @@ def test_withdrawal_leaves_a_phone_that_an_officer_has_given_since(form: Form) -
     form.withdraw(with_phone)
 
     assert phones(form) == [PHONE]
+
+
+@pytest.mark.parametrize("has_proof", [False, True])
+def test_only_a_proven_form_adds_a_phone_to_a_prospect_whom_an_officer_knows(
+    form: Form, has_proof: bool
+) -> None:
+    form.send(email=ADDRESS, phone=None)
+    create_prospect(form.database, form.vault, name="Kim Öst", email=ADDRESS, phone=None)
+
+    form.send(
+        email=ADDRESS, proof=create_proof(form.vault, "", ADDRESS).proof if has_proof else None
+    )
+
+    assert phones(form) == [PHONE if has_proof else None]
+
+
+def test_withdrawing_a_proven_form_removes_only_what_it_added(form: Form) -> None:
+    details = {"name": "Kim Öst", "email": ADDRESS, "phone": None, "conversation_id": uuid4()}
+    prospect = create_prospect(form.database, form.vault, **details)
+    proof = create_proof(form.vault, "Kim", ADDRESS).proof
+    request = form.send(email=ADDRESS, proof=proof, activity_id=uuid4())
+    assert form.wishes() == {prospect.id: ["join"]}
+
+    form.withdraw(request)
+
+    assert form.wishes() == {prospect.id: []}
+    assert phones(form) == [None]
+    stored = stored_prospect(form.database, prospect.id)
+    assert stored.conversation_id == prospect.conversation_id
+    assert stored.activity_id is None
 
 
 def test_reusing_token_for_different_request_conflicts(form: Form) -> None:

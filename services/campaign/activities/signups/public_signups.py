@@ -9,8 +9,8 @@ with a `signup_id`. A sign-up for a series gets one row for each date. For the `
 
 A public sign-up can end in two ways:
 
-- The guest cancels a date through the link in a mail, which sets `cancelled_by_guest`. If the guest
-  sends the form again, the membership service reuses the `signup_id`, and that date is restored.
+- The guest or an officer cancels a date, which sets `cancelled_by_guest`. If the guest sends the
+  form again, the membership service reuses the `signup_id`, and that date is restored.
 - The membership service withdraws the whole sign-up with an event. That is final, so a sign-up
   event with the same id, which can arrive after the withdrawal, restores nothing.
 """
@@ -63,7 +63,7 @@ def sign_up_prospect(
 
     A guest who is too late for a public activity is told by mail. Other invalid sign-ups are
     silently ignored, because anyone can submit any ids on that page. A repeated
-    `signup_id` does nothing, unless the guest has cancelled a date through their link.
+    `signup_id` does nothing, unless the guest or an officer has cancelled a date.
     """
     if lock_and_check_erased(session, prospect_id):
         return

@@ -136,6 +136,8 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     if signup.status != "cancelled":
         activity.check_planned()
         release_seat(session, activity, signup)
+        # Whoever cancels, a guest can restore this date by sending the public form again.
+        signup.cancelled_by_guest = signup.public
         fill_free_seats(session, activity)
     return signup
 

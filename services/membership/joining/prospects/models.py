@@ -169,6 +169,10 @@ class Prospect(Base):
         return True
 
 
+VOUCHED_CONDITION = Prospect.confirmed | ~Prospect.from_public_form
+"""SQL condition: an officer, a system or a confirmed signature has registered the prospect."""
+
+
 class InterestSubmission(Base):
     """One submission of the public interest form.
 

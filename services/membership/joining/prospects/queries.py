@@ -16,6 +16,7 @@ from infra.security.caller import Caller
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     PERSONAL_FIELDS,
+    VOUCHED_CONDITION,
     Prospect,
     ProspectData,
 )
@@ -102,19 +103,29 @@ def to_contact_condition() -> ColumnElement[bool]:
     caller could submit a phone number and see whether it appears in the list. That would reveal
     membership without an access log entry.
     """
-    return or_(Prospect.from_public_form, ~_known_member_condition())
+    return or_(Prospect.from_public_form, ~_member_condition(has_left=False))
+
+
+def former_member_condition() -> ColumnElement[bool]:
+    """SQL condition: the prospect is a former member, and not only by a public form's word."""
+    return VOUCHED_CONDITION & _member_condition(has_left=True)
 
 
 @cache  # Building an alias takes milliseconds, and every call list uses this.
-def _known_member_condition() -> ColumnElement[bool]:
-    """SQL condition: the prospect is a current or former member.
+def _member_condition(*, has_left: bool) -> ColumnElement[bool]:
+    """SQL condition: the prospect is a member who has, or has not, left when last heard from.
+
+    Somebody who asks to be contacted after leaving is called, whatever the reason for leaving was,
+    because an officer could otherwise tell who was expelled. A request from before then is void.
 
     Only membership in the prospect's unit or its sub-units counts. Hiding a prospect who is a
     member elsewhere would reveal that membership to the unit.
     """
     home = aliased(Unit)
     parent = aliased(Unit)
+    left_condition = (Member.left_on <= Prospect.heard_on).is_(True)
     conditions = (
+        left_condition if has_left else ~left_condition,
         home.code == Member.unit,
         parent.code == home.parent,
         # The member's unit and the units above it, such as an association, its branch and district.

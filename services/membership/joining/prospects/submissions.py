@@ -11,7 +11,7 @@ The exception is a prospect who was also registered in another way, by an office
 petition. `Prospect.confirmed` is then true, and the prospect is kept without any submissions.
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -36,6 +36,9 @@ from services.membership.joining.prospects.schemas import Wish
 from services.membership.joining.prospects.use_cases import decrypt_personal, set_personal
 from services.membership.member_details.vault import Vault
 
+ORIGINS = ("conversation_id", "activity_id")
+"""What led to a prospect. They keep the first that is known, until its form is withdrawn."""
+
 
 def submissions_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestSubmission]:
     """Return the submissions of these prospects, oldest first."""
@@ -52,8 +55,9 @@ def summarise_submissions(prospect: Prospect, submissions: list[InterestSubmissi
     """
     wishes = [submission.wish for submission in submissions]
     prospect.wish = max(wishes, key=WISHES.index, default=None)
-    prospect.conversation_id = _first_id(submission.conversation_id for submission in submissions)
-    prospect.activity_id = _first_id(submission.activity_id for submission in submissions)
+    for name in ORIGINS:
+        ids = (getattr(record, name) for record in (prospect, *submissions))
+        setattr(prospect, name, next(filter(None, ids), None))
     if not submissions:
         return
     latest = submissions[-1]
@@ -65,10 +69,6 @@ def summarise_submissions(prospect: Prospect, submissions: list[InterestSubmissi
     consent_on = clock.day_of(not_none(prospect.consent_at))
     # `heard_on` is the day of the latest consent or call, from which the retention period runs.
     prospect.heard_on = max(consent_on, prospect.last_asked_on or consent_on)
-
-
-def _first_id(ids: Iterable[UUID | None]) -> UUID | None:
-    return next(filter(None, ids), None)
 
 
 def withdraw_interest(session: Session, vault: Vault, token: str) -> None:
@@ -142,6 +142,9 @@ def _delete_submissions(
     for submission in deleted:
         if submission.added_phone:
             _take_back_phone(vault, prospect, submission, remaining)
+        for name in ORIGINS:
+            if getattr(prospect, name) == getattr(submission, name):
+                setattr(prospect, name, None)
         session.delete(submission)
     summarise_submissions(prospect, remaining)
 

@@ -2,8 +2,8 @@
 
 A prospect is registered in one of three ways: by an officer or another system, by signing a
 petition and agreeing to be contacted, or by the public interest form. In the first two, a second
-registration of the same person in the unit updates the existing prospect. The interest form never
-does that, because anybody can type another person's e-mail address or phone number into it.
+registration of the same person in the unit updates the existing prospect. Anybody can type another
+person's details into the interest form, so it has its own rules, in `interest_senders.py`.
 """
 
 from datetime import UTC, date

@@ -1,17 +1,20 @@
 """Tests the list of prospects to contact.
 
-The list omits prospects who are former members of the unit.
+The list omits prospects who were members of the unit when they were last heard from.
 """
 
 from datetime import UTC, date, datetime
 from uuid import UUID
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import select, text
+from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
+    former_member_condition,
     list_prospects_to_contact,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
@@ -23,6 +26,7 @@ from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, unit_request
 from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
+from tests.membership.joining.applicants import leave, register, show_interest
 from tests.support.typed_requests import request_of
 
 pytestmark = pytest.mark.slow
@@ -104,6 +108,29 @@ def test_prospect_matching_former_member_is_not_listed(
 
     for status in (None, "registered"):
         assert listed_ids(database, status=status) == [other.id]
+
+
+@pytest.mark.parametrize("reason", ["exclusion", "own_request"])
+def test_former_member_who_asks_after_leaving_is_called_as_such(
+    database: Database, vault: Vault, reason: str
+) -> None:
+    former(database, vault, "phone_index", "0701234567", reason)
+    after_leaving = datetime(2024, 6, 1, 12, tzinfo=UTC)
+
+    prospect = create_prospect(database, vault, name=NAME, consent_at=after_leaving)
+
+    assert listed_ids(database) == [prospect.id]
+    with database.read_only() as session:
+        marked = select(Prospect.id).where(former_member_condition())
+        assert session.scalars(marked).all() == [prospect.id]
+
+
+def test_public_form_does_not_reveal_a_former_member(session: Session, vault: Vault) -> None:
+    leave(session, register(session, vault).id)
+
+    show_interest(session, vault, unit="1280")
+
+    assert session.scalars(select(former_member_condition()).select_from(Prospect)).all() == [False]
 
 
 def test_phone_number_is_never_matched_against_email_address(

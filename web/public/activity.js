@@ -116,6 +116,6 @@ forms.own = async (form) => {
 };
 
 actions.signUpGuest = () => {
-  updateValues({ memberName: null });
+  updateValues({ memberName: null, isForGuest: true });
   fieldOf(findForm("interest"), "name")?.focus();
 };

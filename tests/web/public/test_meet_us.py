@@ -3,6 +3,7 @@
 import re
 from pathlib import Path
 from quopri import decodestring
+from urllib.parse import urlsplit
 from uuid import uuid4
 
 import pytest
@@ -274,6 +275,17 @@ def test_signed_in_member_signs_up_a_guest(page: Page, embedded: System) -> None
 
     assert guest_count(embedded, activity_id) == 1
     assert member_count(embedded, activity_id) == 0
+
+
+def test_form_lets_a_member_sign_in_and_come_back(page: Page, embedded: System) -> None:
+    open_as_member(page, embedded)
+    path = urlsplit(page.url).path
+    page.context.clear_cookies()
+    page.reload()
+
+    page.get_by_role("link", name="Är du medlem?").click()
+
+    expect(page).to_have_url(re.compile(f"/start\\?next={path}$"))
 
 
 def test_calendar_counts_members_and_guests_separately(page: Page, embedded: System) -> None:

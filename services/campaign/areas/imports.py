@@ -119,19 +119,18 @@ def import_areas(session: Session, tree: Tree, request: AreaImportRequest) -> Ar
     locked = _lock(session, request.unit, [], existing)
     # The existing area's own addresses are about to be replaced, so they are not known.
     filling = provided_fields(existing).get("entrances", []) if existing else []
-    known = KnownAddresses(
-        session, request.unit, existing.area_id if existing and filling else None
-    )
+    own_id = existing.area_id if existing and filling else None
+    sent = [*filling, *(entrance for area in request.areas for entrance in area.entrances)]
+    known = KnownAddresses(session, request.unit, sent, own_id)
     filled_entrances = _fill_existing(session, tree, locked, existing, known)
     created = _create_areas(session, tree, request, _without_known(session, areas, known))
 
-    sent_count = len(filling) + sum(len(area.entrances) for area in request.areas)
     stored_count = len(filled_entrances) + sum(len(area.entrances) for area in created)
     return AreaImportResponse(
         area_ids=[area.id for area in created],
         filled_entrances=filled_entrances,
         # A repeated request finds its areas as they are now, which may be with more addresses.
-        left_out=max(0, sent_count - stored_count),
+        left_out=max(0, len(sent) - stored_count),
     )
 
 

@@ -85,6 +85,18 @@ def test_import_leaves_out_the_addresses_of_the_unit(
     assert len(campaign.read(f"/areas/{partly_known['id']}/next")["doors"]) == 6
 
 
+def test_repeated_import_adds_only_the_namesake_in_a_second_town(campaign: Client) -> None:
+    first, second = house(), house()
+    import_areas(campaign, area(entrances=[first, second]))
+    in_dalby = area(entrances=[house(f"{first['label']}, Dalby")])
+    in_lund = area(entrances=[house(f"{old['label']}, Lund") for old in (first, second)])
+
+    answers = [import_areas(campaign, in_dalby, in_lund) for _ in range(2)]
+
+    answer = {"area_ids": [in_dalby["id"]], "filled_entrances": [], "left_out": 2}
+    assert answers == [(200, answer)] * 2
+
+
 def test_another_unit_may_have_the_same_address(campaign: Client) -> None:
     entrances = [house()]
     campaign.create("/areas", {"unit": "0180", "name": "Söder", "entrances": entrances})

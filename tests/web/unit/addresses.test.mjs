@@ -13,6 +13,7 @@ const { openAddresses } = await import("../../../web/screens/campaign/import/add
 const { divide, planAreas } = await import("../../../web/screens/campaign/import/area_plan.js");
 const { readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
 const { importAddresses } = await import("../../../web/screens/campaign/import/area_import.js");
+const { separateKnown } = await import("../../../web/screens/campaign/import/known_addresses.js");
 
 const ring = (from, to) => [0, 1, 2, 3, 0].map((corner) => [corner % 3 ? to : from, corner > 1 ? to : from]);
 const WITH_HOLE = [{ type: "Polygon", coordinates: [ring(0, 10), ring(4, 6)] }];
@@ -154,7 +155,7 @@ test("tables of addresses are read by their headers", async () => {
   const list = "Ågatan 4B, Ryd lgh 1101\nÅgatan 4B, Ås";
   const leftOut = { streetless: 0, positionless: [], numberless: [], duplicates: 1, differing: ["Namn"] };
   assert.deepEqual(await readList(rows.join("\r\n")), { list, ...leftOut });
-  assert.equal((await readList("LON;NUMBER;STREET;CITY\n1.5;7;Quay Road;Cork")).list, "Quay Road 7");
+  assert.equal((await readList("LON;NUMBER;STREET;CITY\n1.5;7;Quay Road;Cork")).list, "Quay Road 7, Cork");
 });
 
 test("addresses whose house number is missing are named", async () => {
@@ -253,4 +254,19 @@ test("known addresses take no room in the new areas", async (context) => {
   const sent = await importInto(context, [areaAt("Norr", "ågatan 2")], "Ågatan 1\nÅgatan 2\nÅgatan 3");
   const labels = sent.map(({ entrances }) => entrances.map(({ label }) => label));
   assert.deepEqual(labels, [["Ågatan 1", "Ågatan 3"], ["Ågatan 2"]]);
+});
+
+const KNOWN_CASES = JSON.parse(readFileSync(new URL("../../campaign/areas/known_addresses.json", import.meta.url)));
+
+for (const [name, { stored, known, new: added }] of Object.entries(KNOWN_CASES))
+  test(`the preview knows the same addresses as the server: ${name}`, () => {
+    const listed = [...added, ...known].map((label) => ({ entrance: { label } }));
+    const separated = separateKnown(listed, [{ entrances: stored.map((label) => ({ label })) }]);
+    assert.deepEqual(separated.known, listed.slice(added.length));
+  });
+
+test("a street stays together although only some of its addresses have a town", () => {
+  const list = "Bygatan 1\nÅgatan 1\nÅgatan 2, Lund\nÅgatan 3";
+  const sizes = divide(readAddresses(list), { doors: 3, addresses: 3 }).map((area) => area.length);
+  assert.deepEqual(sizes, [1, 3]);
 });

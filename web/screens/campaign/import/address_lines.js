@@ -2,12 +2,12 @@
  * Groups a file's addresses into entrances, and writes them as the lines of an address list. An entrance is a house or a
  * stairwell. The list is shown in a text area, where the officer can correct it, and `address_list.js` then reads it.
  *
- * Each entrance needs a label of its own, so a label has as much of the address as it takes to tell it from the others:
+ * Each entrance needs a label of its own, so a label has its town and village, and whatever else tells it from the others:
  *
  *     Storgatan 2; 3; 2          three floors with two doors each
  *     Storgatan 4 lgh 1101       one flat, by its official number ("lgh" is Swedish for flat)
  *     Storgatan 6; ?             an unknown number of doors
- *     Kyrkvägen 1, Dalby         the file has several towns, or the same address in several villages
+ *     Kyrkvägen 1, Dalby         the file gives its town or village, which tells it from a namesake in a later file
  *     Kyrkvägen 3 (II); ?        a second Kyrkvägen 3, which differs only in its position on the map
  */
 
@@ -106,30 +106,26 @@ function mergeRows(rows) {
  */
 export function writeLines(groups, isGeoJson) {
   const entrances = groups.map(mergeRows);
-  const towns = new Set(entrances.map(({ locality }) => normaliseLocality(locality.town)).filter(Boolean));
   const ordered = isGeoJson ? orderByStreet(entrances) : entrances;
   return ordered.flatMap((entrance) => {
     const namesakes = entrances.filter((other) => other.key === entrance.key);
-    const label = labelOf(entrance, namesakes, towns.size > 1);
+    const label = labelOf(entrance, namesakes);
     return linesOf(label, entrance.rows, isGeoJson);
   });
 }
 
 /**
- * Returns the street and number, followed by those parts of the locality that tell the entrance from its namesakes.
- * For example, two "Ågatan 4" in one town that differ only in their staircase become "Ågatan 4, A" and "Ågatan 4, B".
+ * Returns the street, number, town and village, followed by the other parts of the locality that tell the entrance from its namesakes.
+ * For example, two "Ågatan 4" in one town that differ only in their staircase end in ", A" and ", B".
  * @param {Entrance} entrance
  * @param {Entrance[]} namesakes All the entrances with its street and number, including itself.
- * @param {boolean} fileHasSeveralTowns If so, every label has its town.
  */
-function labelOf(entrance, namesakes, fileHasSeveralTowns) {
+function labelOf(entrance, namesakes) {
   // The town tells it from the namesakes elsewhere, so the other parts only have to tell it from those in its town.
   const namesakesInTown = namesakes.filter((other) => hasSame(other, entrance, "town"));
-  const hasNamesakeElsewhere = namesakesInTown.length < namesakes.length;
-  const neededParts = LOCALITY_PARTS.filter((part) => {
-    if (part === "town") return fileHasSeveralTowns || hasNamesakeElsewhere;
-    return namesakesInTown.some((other) => !hasSame(other, entrance, part));
-  });
+  const neededParts = LOCALITY_PARTS.filter(
+    (part) => part === "town" || part === "village" || namesakesInTown.some((other) => !hasSame(other, entrance, part)),
+  );
   const streetAndNumber = `${entrance.street} ${entrance.number}`.trim();
   const localityWords = neededParts.map((part) => entrance.locality[part]).filter(Boolean);
   return [streetAndNumber, ...localityWords].join(", ") + ordinalSuffixOf(entrance, namesakes);

@@ -38,9 +38,10 @@ import { t } from "../texts/index.js";
 import { ADDRESS_LAYOUT, mapSearchUrl, openAddresses } from "./address_file.js";
 import { readAddresses } from "./address_list.js";
 import { listAddresses } from "./address_rows.js";
-import { fetchUnitAreas, importAddresses, separateKnown } from "./area_import.js";
+import { fetchUnitAreas, importAddresses } from "./area_import.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
 import { listSome } from "./columns.js";
+import { separateKnown } from "./known_addresses.js";
 import { MappedFile } from "./mapped_file.js";
 
 /**

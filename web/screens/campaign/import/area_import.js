@@ -13,8 +13,8 @@ import { get, getAll, post } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
 import { describeFaultyPart, ValidationError } from "../../../ui/errors.js";
 import { t } from "../texts/index.js";
-import { normaliseAddress } from "./address_lines.js";
 import { hasUnknownDoors, planAreas } from "./area_plan.js";
+import { separateKnown } from "./known_addresses.js";
 
 /**
  * Where the areas go.
@@ -42,17 +42,6 @@ import { hasUnknownDoors, planAreas } from "./area_plan.js";
 export async function fetchUnitAreas(unit) {
   const areas = await getAll("/campaign/areas", { query: { unit } }).catch(() => []);
   return areas.filter((area) => area.unit === unit);
-}
-
-/**
- * Separates the addresses that one of the areas has from the new ones.
- * @param {ListedAddress[]} listed
- * @param {Area[]} areas
- */
-export function separateKnown(listed, areas) {
-  const labels = new Set(areas.flatMap(({ entrances }) => entrances.map(({ label }) => normaliseAddress(label))));
-  const isKnown = (/** @type {ListedAddress} */ { entrance }) => labels.has(normaliseAddress(entrance.label));
-  return { known: listed.filter(isKnown), added: listed.filter((address) => !isKnown(address)) };
 }
 
 /**

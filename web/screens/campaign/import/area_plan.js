@@ -31,6 +31,12 @@ const streetOf = ({ entrance }) =>
     .join(" ");
 
 /**
+ * A map often gives the town of only some of a street's addresses.
+ * @type {(a: string, b: string) => boolean}
+ */
+const isSameStreet = (a, b) => `${a} `.startsWith(`${b} `) || `${b} `.startsWith(`${a} `);
+
+/**
  * Returns the runs of lines that have the same street.
  * @param {ListedAddress[]} listed
  */
@@ -38,7 +44,7 @@ function groupByStreet(listed) {
   /** @type {ListedAddress[][]} */
   const streets = [];
   for (const [index, address] of listed.entries()) {
-    if (!index || streetOf(address) !== streetOf(listed[index - 1])) streets.push([]);
+    if (!index || !isSameStreet(streetOf(address), streetOf(listed[index - 1]))) streets.push([]);
     streets[streets.length - 1].push(address);
   }
   return streets;

@@ -94,6 +94,12 @@ def round_size() -> ColumnElement[int | None]:
     return func.coalesce(AreaRound.door_count, Area.door_count + removed_visited_doors)
 
 
+def share_knocked(doors: int, size: int | None) -> float | None:
+    """Return the share of a round's doors that are knocked on, or None if its size is unknown."""
+    # A tally may count a door twice, and the number of doors may have been lowered.
+    return round(min(1.0, doors / size), 4) if size else None
+
+
 def doors_left_in_round() -> ColumnElement[int]:
     """SQL for the doors that are unvisited, or that a volunteer is to come back to.
 

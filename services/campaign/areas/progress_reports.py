@@ -23,6 +23,7 @@ from services.campaign.areas.progress import (
     area_status,
     door_balance,
     round_size,
+    share_knocked,
 )
 
 
@@ -50,6 +51,7 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         uncounted=totals.uncounted,
         door_count=totals.door_count,
         doors_left=totals.doors_left,
+        share=share_knocked(totals.knocked, totals.size),
         rounds=_sum_rounds(session, unit_condition, total_door_count),
     )
 
@@ -57,8 +59,9 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
 def _sum_areas(session: Session, unit_condition: ColumnElement[bool]) -> Row[*tuple[Any, ...]]:
     """Sum the areas' doors, and count the areas by status. Each status names a column."""
     status = area_status(clock.now()).label("status")
+    balance = door_balance().label("balance")
     areas = (
-        select(status, Area.door_count, door_balance().label("balance"))
+        select(status, Area.door_count, balance, AreaRound.doors, round_size().label("size"))
         .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
         .where(unit_condition)
         .cte()
@@ -66,7 +69,10 @@ def _sum_areas(session: Session, unit_condition: ColumnElement[bool]) -> Row[*tu
         .prefix_with("MATERIALIZED")
     )
     doors_left = func.sum(areas.c.balance).filter(areas.c.balance > 0)
+    knocked = func.sum(areas.c.doors).filter(areas.c.door_count.is_not(None))
     query = select(
+        func.coalesce(knocked, 0).label("knocked"),
+        func.sum(areas.c.size).label("size"),
         func.coalesce(func.sum(areas.c.door_count), 0).label("door_count"),
         func.coalesce(doors_left, 0).label("doors_left"),
         func.count().filter(areas.c.door_count.is_(None)).label("uncounted"),
@@ -108,6 +114,5 @@ def _round_response(
         doors=totals.doors,
         reached=totals.reached,
         conversations=totals.conversations,
-        # A tally may count a door twice, and the number of doors may have been lowered.
-        share=round(min(1.0, totals.doors / size), 4) if size else None,
+        share=share_knocked(totals.doors, size),
     )

@@ -18,6 +18,8 @@ from services.campaign.areas.progress import (
     AreaRound,
     area_status,
     doors_left_in_round,
+    round_size,
+    share_knocked,
 )
 from services.campaign.areas.schemas import (
     AreaAssignmentResponse,
@@ -44,8 +46,10 @@ def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse
     status = area_status(now).label("status")
     doors_left = doors_left_in_round().label("doors_left")
     conversations = func.coalesce(AreaRound.conversations, 0).label("conversations")
+    knocked = func.coalesce(AreaRound.doors, 0).label("knocked")
+    size = round_size().label("size")
     query = (
-        select(Area.id, status, doors_left, conversations, AreaAssignment)
+        select(Area.id, status, doors_left, conversations, knocked, size, AreaAssignment)
         .select_from(Area)
         .outerjoin(AreaRound, CURRENT_ROUND_CONDITION)
         .outerjoin(
@@ -63,6 +67,7 @@ def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse
             entrances=area.entrances,  # type: ignore[arg-type]
             status=state.status,
             doors_left=state.doors_left,
+            share=share_knocked(state.knocked, state.size),
             conversations=state.conversations,
             assignment=state.AreaAssignment,
         )

@@ -91,6 +91,8 @@ class UnitProgressResponse:
     uncounted: int
     door_count: int
     doors_left: int
+    share: float | None
+    """The fraction of the counted doors that are knocked on in the areas' current rounds."""
     rounds: list[RoundResponse]
 
 
@@ -283,6 +285,8 @@ class AreaResponse(AreaRequest):
 
     status: Annotated[str, ChoiceField(*STATUSES)]
     doors_left: int | None
+    share: float | None
+    """The fraction of the doors that are knocked on, or null if nobody has counted them."""
     conversations: int
     door_count: Annotated[int | None, StrictInt(1)]
     round: Annotated[int, StrictInt(1)]

@@ -83,5 +83,6 @@ def test_progress_is_summed_over_unit_and_its_descendants(database: Database) ->
             uncounted=0,
             door_count=total,
             doors_left=total - sum(round_total.doors for round_total in rounds),
+            share=rounds[0].share if rounds else None,
             rounds=rounds,
         )

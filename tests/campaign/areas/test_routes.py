@@ -30,7 +30,7 @@ READ_AND_WRITE = "campaign:read campaign:write"
 
 def add_more_branches(session: Session) -> None:
     add_sample_units(session)
-    codes = ("1261", "1262", "1263", "1264", "1270")
+    codes = ("1261", "1262", "1263", "1264", "1270", "1273")
     units.apply_unit_events(session, [unit_registered(code, "branch", "skane") for code in codes])
 
 
@@ -78,7 +78,7 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -
     assert status == 200
     assert replayed == first[1]
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
-    expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
+    expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"], "share": 0}
     expected |= {"status": "free", "doors_left": 200, "conversations": 0, "district": None}
     assert first[1] == {**expected, "assignment": None}
     assert [status for status, _ in assigned] == [201, 200]
@@ -92,6 +92,17 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -
     assert released[0][1]["end_reason"] == "released"
     assert begun == [(200, {**expected, "round": 2, "assignment": None})] * 2
     assert campaign.read("/areas?unit=1261&status=free")["items"] == [begun[0][1]]
+
+
+def test_door_to_come_back_to_is_knocked_in_every_share(campaign: Client) -> None:
+    area_id = post_area(campaign, unit="1273", door_count=12)
+    campaign.post("/areas/hand-out", {"unit": "1273", **assignment_body(mode="tally")})
+    campaign.post("/phone-reports", tallied_doors("1273", area_id, no_answer=4, return_later=1))
+
+    [listed] = campaign.read("/areas?unit=1273")["items"]
+    [current_round] = campaign.read(f"/areas/{area_id}")["rounds"]
+    totals = campaign.read("/areas/progress?unit=1273")
+    assert listed["share"] == current_round["share"] == totals["share"] == 0.4167
 
 
 def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:

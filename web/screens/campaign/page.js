@@ -98,10 +98,10 @@ function renderToolbarButtons(unit, shouldMakeAreas) {
 }
 
 /** @param {Totals} totals */
-function renderTotalsCard({ door_count, doors_left, uncounted: uncountedAreas, rounds }) {
+function renderTotalsCard({ door_count, doors_left, share, uncounted: uncountedAreas, rounds }) {
   const doorsKnocked = rounds.reduce((sum, round) => sum + round.doors, 0);
   const conversations = rounds.reduce((sum, round) => sum + round.conversations, 0);
-  const figures = renderFigures({ door_count, doors_left, doors: doorsKnocked, conversations });
+  const figures = renderFigures({ door_count, doors_left, doors: doorsKnocked, conversations, share });
   const uncountedNote = uncountedAreas ? ` ${t("doors.totals_uncounted", { count: uncountedAreas })}` : "";
   const note = html`<p class="soft">${t("doors.totals_about")}${uncountedNote}</p>`;
   return card({ title: t("doors.totals") }, html`${figures}${note}`);
@@ -156,14 +156,7 @@ function renderDoorsLeftCell({ doors_left, door_count, entrances }) {
 }
 
 /** @param {Area} area */
-function shareKnocked({ doors_left, door_count }) {
-  if (!door_count) return null;
-  return 1 - (doors_left ?? 0) / door_count;
-}
-
-/** @param {Area} area */
-function renderProgressCell(area) {
-  const share = shareKnocked(area);
+function renderProgressCell({ share }) {
   if (share === null) return html`<span class="soft">${t("doors.unknown")}</span>`;
   return html`<span class="progress">${bar(share)}${formatPercent(share)}</span>`;
 }
@@ -195,7 +188,7 @@ function createAreaTable(unit, status) {
         sortBy: (area) => STATUSES.indexOf(area.status),
         onPhone: "unlabelled",
       },
-      { label: t("doors.knocked"), cell: renderProgressCell, sortBy: shareKnocked, onPhone: "hidden" },
+      { label: t("doors.knocked"), cell: renderProgressCell, sortBy: (area) => area.share, onPhone: "hidden" },
       { label: t("doors.doors_left"), cell: renderDoorsLeftCell, sortBy: (area) => area.doors_left, isNumber: true },
       {
         label: t("doors.round_conversations"),

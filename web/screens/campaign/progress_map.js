@@ -47,9 +47,9 @@ const MAX_SUGGESTIONS = 3;
  */
 function knockedShare(areas) {
   if (!areas.length || areas.some(({ door_count }) => !door_count)) return null;
-  const doorsLeft = areas.reduce((sum, area) => sum + (area.doors_left ?? 0), 0);
+  const knocked = areas.reduce((sum, area) => sum + (area.share ?? 0) * (area.door_count ?? 0), 0);
   const allDoors = areas.reduce((sum, area) => sum + (area.door_count ?? 0), 0);
-  return 1 - doorsLeft / allDoors;
+  return knocked / allDoors;
 }
 
 /**
@@ -60,7 +60,7 @@ function knockedShare(areas) {
 const isDone = (area) => (area.door_count ? !area.doors_left : area.status === "done");
 
 /** @param {Area} area */
-const isBegun = (area) => Boolean(area.status !== "free" || area.conversations || knockedShare([area]));
+const isBegun = (area) => Boolean(area.status !== "free" || area.conversations || area.share);
 
 /**
  * @param {Region} region

@@ -16,6 +16,7 @@
 
 /** @import { Content } from "../../../types.js" */
 /** @import { Goal, AnnualReport } from "./tables.js" */
+import { valueAfterLapses } from "../../../features/goals/goal_card.js";
 import { capitalise, compareTexts, formatDate, formatDay } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
 import { html, nothing } from "../../../ui/html.js";
@@ -80,7 +81,7 @@ const isEndOfYear = (day) => day.endsWith("-12-31");
 
 /** @param {Goal} goal */
 function renderHeadline(goal) {
-  const progressBar = goal.target && goal.value ? bar(goal.value / goal.target) : nothing;
+  const progressBar = goal.target && goal.value ? bar(valueAfterLapses(goal) / goal.target) : nothing;
   return html`<div data-goal=${goal.key}>
   <b>${translate(goal.name)}</b>
   <p class="large">${renderResult(goal)}</p>

@@ -27,6 +27,7 @@ from services.campaign.areas.summaries import area_summaries
 from services.campaign.conversations.events import ConversationVoided
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest, DoorConversations
+from services.campaign.conversations.topic_counts import uncount_emptied_groups
 from services.campaign.conversations.totals import add_to_totals
 from services.campaign.conversations.use_cases import log_conversation
 from services.campaign.member_merges import lock_merges
@@ -39,6 +40,7 @@ def void_conversation(
     conversation = _lock_area_and_report(session, conversation_id)
     with conversation.guard_revision(revision):
         has_changed = _void_locked(session, [conversation], reason)
+    uncount_emptied_groups(session, [conversation])
     return Updated(conversation, has_changed=has_changed)
 
 
@@ -59,6 +61,7 @@ def void_conversations(
     query = select(Conversation).where(condition, Conversation.voided_at.is_(None))
     conversations = session.scalars(query.order_by(Conversation.id).with_for_update()).all()
     _void_locked(session, conversations, reason)
+    uncount_emptied_groups(session, conversations)
 
 
 def _lock_area_and_report(session: Session, conversation_id: UUID) -> Conversation:

@@ -98,6 +98,25 @@ def uncount_topics(session: Session, door_report_id: UUID, topics: Iterable[str]
     session.execute(lowered.where(*conditions))
 
 
+def uncount_emptied_groups(session: Session, voided: Iterable[Conversation]) -> None:
+    """Delete the sums of the areas' groups that have no valid report left.
+
+    Otherwise a report that joins such a group later today would make its old topics count again.
+    Sums that are already shown stay, since their groups get no new reports. The caller must have
+    locked the reports' areas.
+    """
+    groups = {report.topic_group for report in voided if report.area_id is not None}
+    if not groups:
+        return
+    has_valid_condition = exists().where(
+        Conversation.topic_group == TopicCount.topic_group, Conversation.voided_at.is_(None)
+    )
+    is_unseen_condition = TopicCount.logged_on >= clock.today()
+    emptied = delete(TopicCount).where(TopicCount.topic_group.in_(groups), ~has_valid_condition)
+    session.flush()
+    session.execute(emptied.where(is_unseen_condition))
+
+
 def _without_aliases(words: Iterable[str]) -> set[str]:
     return {PROGRAMME.topic_aliases.get(word, word) for word in words}
 

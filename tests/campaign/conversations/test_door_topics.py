@@ -211,6 +211,21 @@ def test_topics_from_voided_device_are_subtracted_the_next_day(
     assert counts(any_database) == {"vård": 1}
 
 
+def test_voided_topics_do_not_return_with_a_later_report(
+    any_database: Database, at: SetClock
+) -> None:
+    area_id = make_assigned_area(any_database)
+    voided = talk(any_database, area_id, "a", "skola")
+    with any_database.transaction() as session:
+        stored, area = void.lock_report(session, Visit, voided.id)
+        void.void_visits(session, {area.id: area}, [stored], "withdrawn")
+
+    talk(any_database, area_id, "b", "vård")
+
+    at(MIDNIGHT)
+    assert counts(any_database) == {"vård": 1}
+
+
 def test_topics_cannot_be_changed_by_correcting_a_report(
     any_database: Database, at: SetClock
 ) -> None:

@@ -112,7 +112,7 @@ def knock(phone: Page, *outcomes: str) -> None:
 
 def report_elsewhere(phone: Page, count: int) -> None:
     press(phone, "Samtal på annan plats")
-    expect(phone.get_by_label("Var", exact=True)).to_have_value("door")
+    expect(phone.get_by_label("Var", exact=True)).to_have_value("neighbourhood")
     phone.get_by_label("Var", exact=True).select_option("Arbetsplats")
     for _ in range(count - 1):
         press(phone, "Ett till")

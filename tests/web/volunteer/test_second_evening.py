@@ -100,7 +100,7 @@ def test_returning_phone_gets_the_door_to_come_back_to_and_no_old_choice(
     )
     expect(page.get_by_role("button", name="Ångra")).to_have_count(0)
     press(phone, "Samtal på annan plats")
-    expect(page.get_by_label("Var", exact=True)).to_have_value("door")
+    expect(page.get_by_label("Var", exact=True)).to_have_value("neighbourhood")
 
 
 def test_next_report_tells_that_the_area_was_taken_back(phone: Phone) -> None:

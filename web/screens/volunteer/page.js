@@ -178,6 +178,8 @@ const dismissNotice = (noticeId) => runAction(() => updateLog({ type: "dismiss",
 
 function toggleElsewhere() {
   isElsewhere = !isElsewhere;
+  form.arena = log.arena ?? "door";
+  if (isElsewhere && form.arena === "door") form.arena = "neighbourhood";
   rerender();
 }
 

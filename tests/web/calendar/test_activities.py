@@ -250,6 +250,13 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
     check_accessibility(page)
     press(page, "Vilka kom?: Höstfika")
     expect(page.locator(".ticks b")).to_have_text(["Li Sund", "Ada Sund", "Bo Sund"])
+    tick(page, "Li Sund").uncheck()
+    press(page, "Spara: 0 kom")
+    question = page.get_by_role("dialog", name="Ingen kom. Blev mötet av?")
+    question.get_by_role("button", name="Avbryt").click()
+    expect(question).to_have_count(0)
+    assert call(embedded, path)["status"] == "planned"
+    tick(page, "Li Sund").check()
     tick(page, "Bo Sund").check()
     check_accessibility(page)
     save(page, "2 kom")

@@ -58,6 +58,12 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     press_last(page, "Ta tillbaka: Söndagsfika")
     expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
 
+    press_last(page, "Planera: Söndagsfika")
+    period = page.get_by_role("dialog").get_by_text("Årshjulets period är")
+    expect(period).not_to_contain_text("utanför")
+    page.get_by_label("Dag", exact=True).fill(f"{today().year + 1}-03-01")
+    expect(period).to_contain_text("Dagen du har valt ligger utanför den.")
+
 
 def test_district_renames_an_entry_and_undoes_it(page: Page, embedded: System) -> None:
     publish_annual_plan(embedded, "halland")

@@ -12,7 +12,7 @@
 /** @import { Period } from "./times.js" */
 import { getAll, post } from "../../api/client.js";
 import { limits } from "../../api/limits/campaign.js";
-import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
+import { addDays, dayOf, formatDay, formatLongDay, instantOf, today } from "../../texts/formats.js";
 import { openFormDialog } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { createStaticResource } from "../../ui/resource.js";
@@ -60,6 +60,20 @@ function suggestDay(notBefore, notAfter) {
 }
 
 /**
+ * Shows the period of the annual plan's entry, and warns if the chosen day is outside it.
+ *
+ * @param {string} day
+ * @param {string} from
+ * @param {string} to
+ */
+function renderEntryPeriod(day, from, to) {
+  const isOutside = day !== "" && (day < from || day > to);
+  const period = t("activities.entry_period", { from: formatDay(from), to: formatDay(to) });
+  return html`<p class="ds-alert" data-color=${isOutside ? "warning" : "info"} role="status">
+    ${period} ${isOutside ? t("activities.outside_period") : nothing}</p>`;
+}
+
+/**
  * Opens the dialog for a new activity.
  *
  * @param {Pick<Unit, "code">} unit
@@ -80,7 +94,9 @@ export function planActivity(unit, { day, from, to, ...preset } = {}, period = E
       const templateField = renderTemplateField(fields, initial.template_id, templates.value ?? []);
       const onlyWhenNew = {
         kindField: renderKindField(fields, initial.kind, unit.code),
-        repeatFields: () => renderRepeatFields(fields),
+        repeatFields:
+          () => html`${preset.entry_id && from && to ? renderEntryPeriod(fields.values.text("day"), from, to) : nothing}
+          ${renderRepeatFields(fields)}`,
       };
       const { kind } = readFixed(fields.values, initial);
       return html`${templateField}${renderActivityFields(fields, { ...initial, kind }, times, onlyWhenNew)}

@@ -15,7 +15,8 @@ import { limits } from "../../api/limits/campaign.js";
 import { hasErrorCode } from "../../api/requests.js";
 import { hasRule } from "../../features/activities/details.js";
 import { formatLongDay } from "../../texts/formats.js";
-import { openDialog } from "../../ui/dialog.js";
+import { confirm, openDialog } from "../../ui/dialog.js";
+import { CancelledError } from "../../ui/errors.js";
 import { Form } from "../../ui/form.js";
 import { html, nothing, repeat } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
@@ -196,6 +197,15 @@ async function report(sheet, values, stored = { activity: sheet.activity, attend
   };
 }
 
+/** A report makes the activity count towards the goals, even if nobody came. */
+const confirmHeld = () =>
+  confirm({
+    title: t("activities.nobody_came"),
+    message: t("activities.nobody_came_about", { missed: t("activities.missed") }),
+    confirmLabel: t("activities.took_place"),
+    isDestructive: false,
+  });
+
 /** @param {Activity} activity */
 export function reportAttendance({ id, title, starts_at }) {
   const resource = createStaticResource(() => fetchSheet(id));
@@ -207,6 +217,8 @@ export function reportAttendance({ id, title, starts_at }) {
     submitLabel: () => t("activities.save_count", { count: countAttendees(sheet(), form.values) }),
     fields: (fields) => renderFields(fields, sheet(), search),
     async change(values, first) {
+      const isEmptyFirstReport = sheet().activity.status !== "held" && !countAttendees(sheet(), values);
+      if (isEmptyFirstReport && !(await confirmHeld())) throw new CancelledError();
       const isFirstLatest = first?.stored.activity.version >= sheet().activity.version;
       return report(sheet(), values, isFirstLatest ? first?.stored : undefined).catch(async (error) => {
         if (hasErrorCode(error, "stale_revision")) await resource.refetch();

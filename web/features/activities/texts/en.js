@@ -61,6 +61,8 @@ export default {
   "activities.told": "Those who signed up or lead it get an e-mail.",
   "activities.once": "Only once",
   "activities.open": "Open to all",
+  "activities.entry_period": "The annual plan’s period is {from} – {to}.",
+  "activities.outside_period": "The day that you have chosen is outside it.",
   "activities.planned": "The activity is planned for {day}.",
   "activities.planned_series": "{count} activities are planned, starting {day}.",
   "activities.repeat": "Repeat",

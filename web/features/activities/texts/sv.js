@@ -54,6 +54,8 @@ export default {
   "activities.told": "De som är anmälda eller leder mötet får ett mejl.",
   "activities.once": "Bara en gång",
   "activities.open": "Öppet för alla",
+  "activities.entry_period": "Årshjulets period är {from} – {to}.",
+  "activities.outside_period": "Dagen du har valt ligger utanför den.",
   "activities.planned": "Mötet är planerat till {day}.",
   "activities.planned_series": "{count} möten är planerade, med start {day}.",
   "activities.repeat": "Upprepa",

@@ -99,6 +99,10 @@ export default {
   "activities.members": "Members",
   "activities.missed": "Did not happen",
   "activities.more_guests": "One more guest",
+  "activities.nobody_came": "Nobody came. Did the activity take place?",
+  "activities.nobody_came_about":
+    "If it took place, it counts towards the goals. Otherwise cancel, and choose “{missed}” under “More options” on the activity’s page.",
+  "activities.took_place": "It took place",
   "activities.new_kind": "New kind of activity",
   "activities.no_contact": "There is no contact address. It is set under “Board”.",
   "activities.no_signups":

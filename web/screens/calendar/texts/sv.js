@@ -103,6 +103,10 @@ export default {
   "activities.members": "Medlemmar",
   "activities.missed": "Blev inte av",
   "activities.more_guests": "En gäst till",
+  "activities.nobody_came": "Ingen kom. Blev mötet av?",
+  "activities.nobody_came_about":
+    "Om det blev av räknas det mot målen. Avbryt annars, och välj ”{missed}” under ”Fler val” på mötets sida.",
+  "activities.took_place": "Det blev av",
   "activities.new_kind": "Ny typ av möte",
   "activities.no_contact": "Kontaktadress saknas. Den anges under ”Styrelse”.",
   "activities.no_signups": "Ingen är anmäld. Medlemmar anmäler sig på Min sida, och andra med mötets länk.",

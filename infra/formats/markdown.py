@@ -42,6 +42,8 @@ OPENING_MARK = re.compile(
 CLOSING_MARK = re.compile(r"(?<=[^\s(\[])\*+(?![\w*(])")
 TIMES_SIGN = re.compile(r"(?<=\d )\*(?=\d)|(?<=\d)\*(?= \d)")
 """The asterisk in `2 *150` or `2* 150`."""
+FOOTNOTE_SIGN = re.compile(r"(?<=\()\*+[^*()]*\)")
+"""The asterisk in `(*members only)`."""
 
 BOTH_STYLES = 3
 TAGS = {
@@ -217,7 +219,7 @@ def _mark(match: re.Match[str]) -> _Mark:
     return _Mark(
         size=len(match[0]),
         unpaired=len(match[0]),
-        can_open=is_a(OPENING_MARK) and not is_in_sum,
+        can_open=is_a(OPENING_MARK) and not is_in_sum and not is_a(FOOTNOTE_SIGN),
         can_close=is_a(CLOSING_MARK) and not is_in_sum,
     )
 

@@ -4,6 +4,7 @@ import re
 
 HOUR = r"(?:[01]?\d|2[0-4])"
 TIME = rf"{HOUR}[.:][0-5]\d"
+BARE_TIME = rf"{HOUR}[0-5]\d"
 DAY = r"(?:[0-2]?\d|3[01])"
 MONTH = r"(?:0?[1-9]|1[0-2])"
 YEAR = r"20\d\d"
@@ -17,6 +18,7 @@ TIME_OR_DATE = re.compile(
     (?:
         {TIME} {TO} (?:{TIME}|{HOUR}(?![ ]\d))      # 06.30-18.30, 06.30-18
       | {HOUR} {TO} {TIME}                          # 08-17.30
+      | \b[Kk]l(?:\.|ockan)?[ ]? {BARE_TIME} {TO} {BARE_TIME} (?![ ]\d)  # kl 0600-2200
       | {DATE} {TO} {DATE}                          # 01/05-03/05
       | {YEAR} (?:{TO}|/) (?:{YEAR}|\d\d)           # 2026-2027, 2026/27
       | (?:{TIME}|{DATE}) (?![ ]\d\d+[ ]\d\d)       # but not the start of 08/12 34 56

@@ -32,6 +32,7 @@ def test_formatting_is_readable_in_both_parts() -> None:
         "+ 50 kr för dryck",
         "- 50 kr i rabatt",
         "* gäller inte barn",
+        "100 kr* (*gäller medlemmar) och 200 kr*",
         "01) Mötet öppnas",
         r"\\kansli\_mallar\*",
         "_ett_ __två__ för**bund**et (*) och (*) *.pdf och *.doc",

@@ -45,6 +45,7 @@ def test_each_kind_of_contact_detail_is_detected(text: str, found: str) -> None:
         "900101-0018 ✓",
         "@ torget",
         "open 06.30–18.30",
+        "öppet kl 0600-2200",
         "öppet 08.00-17.00, lördag 09.00 - 14.00",
         "08-17.30 eller 07.30-16",
         "bussen går 06.30 07.30 08.30",

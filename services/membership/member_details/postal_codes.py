@@ -1,4 +1,4 @@
-"""Formats postcodes. No postcode is rejected, because a member may live abroad."""
+"""Formats and checks the postcodes of the programme's country."""
 
 import re
 from functools import lru_cache
@@ -21,3 +21,8 @@ def normalise_postal_code(text: str) -> str:
     if MODULE is not None and hasattr(MODULE, "format") and MODULE.is_valid(code):
         return str(MODULE.format(code))
     return code
+
+
+def is_valid_postal_code(text: str) -> bool:
+    """Return whether the programme's country can have this postcode, as far as that is known."""
+    return MODULE is None or bool(MODULE.is_valid(normalise_postal_code(text)))

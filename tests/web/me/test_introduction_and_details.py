@@ -75,6 +75,7 @@ def take_first_steps(page: Page) -> None:
     check_accessibility(page)
     press_action(step, "Anmäl mig")
     expect_toast(page, "Du är anmäld till Medlemsutbildning.")
+    expect(page.get_by_role("link", name="Medlemsutbildning", exact=True)).to_be_visible()
     page.get_by_role("link", name="Välj: Ta en syssla").click()
     press_action(page, f"Jag tar det: {TASK}")
     press_action(page, "Ångra")

@@ -1,8 +1,9 @@
 /** A member's courses: their seats, the sessions that they can enrol in, and what they have completed. */
 
 import { get, post } from "../../api/client.js";
-import { describeWithoutDate } from "../../features/courses/words.js";
+import { describeWithoutDate, whenOf } from "../../features/courses/words.js";
 import { formatDay } from "../../texts/formats.js";
+import { coverTile } from "../../ui/cover.js";
 import { html, nothing } from "../../ui/html.js";
 import { icon } from "../../ui/icon.js";
 import { button, card, dateBadge, emptyState, tag } from "../../ui/layout.js";
@@ -26,6 +27,22 @@ export const loadNextCourse = () =>
     const { sessions, next_session_id: id } = await fetchOwnCourses();
     return sessions.find((session) => session.id === id) ?? null;
   });
+
+/** Returns the function that gives the home page its row for the member's next session, if they have one. */
+export function createOwnSessionRowsBuilder() {
+  const courses = createResource(fetchOwnCourses);
+  return () => {
+    const session = courses.value?.sessions.find(({ state }) => state);
+    if (!session?.state) return [];
+    const { title, state } = session;
+    const link = html`<a href="/me/calendar">${title}</a>`;
+    const trailing = renderStateTag(state);
+    return [{ leading: coverTile(title, "graduation-cap"), title: link, description: whenOf(session), trailing }];
+  };
+}
+
+/** @param {NonNullable<Session["state"]>} state */
+const renderStateTag = (state) => tag(t(`courses.own.${state}`), state === "enrolled" ? "success" : "warning");
 
 /**
  * A seat counts as an offer of training even after it is given up, unless it was a `mistake`.
@@ -83,7 +100,7 @@ function renderSessionActions(session, all) {
 /** @param {Session} session */
 function renderStateLine({ state }) {
   if (!state) return nothing;
-  return html`<br>${tag(t(`courses.own.${state}`), state === "enrolled" ? "success" : "warning")}`;
+  return html`<br>${renderStateTag(state)}`;
 }
 
 /** @param {Session} session */

@@ -106,7 +106,7 @@ function renderContactFields(fields, saved, vocabulary) {
     ...optional,
     value: saved.postal_code,
     autocomplete: "postal-code",
-    errorMessage: t("person.postal_code_invalid"),
+    errorMessage: t("me.postal_code_invalid"),
   };
   const cityOptions = { ...optional, value: saved.city, autocomplete: "address-level2" };
   return html`

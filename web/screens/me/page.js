@@ -13,7 +13,7 @@
  * 1. an unpaid fee, and the member's next step, such as a course;
  * 2. news: a consultation (a ballot among the members) that the member can answer, and a board's recent answer to a
  *    consultation or to the member's proposal;
- * 3. the next activities that the member has signed up for, and the next of the others;
+ * 3. the next activities that the member has signed up for, the next of the others, and the member's next course;
  * 4. an invitation to host an activity of their own;
  * 5. something to share with a friend.
  */
@@ -32,6 +32,7 @@ import { isAlwaysListed, loadActivities, shortRow } from "./activities.js";
 import { renderBounceNotice } from "./bounce.js";
 import { renderColumns } from "./cards.js";
 import { createClosestContactCard } from "./contacts.js";
+import { createOwnSessionRowsBuilder } from "./courses.js";
 import { feeRows, renderPaymentCard } from "./fee.js";
 import { createShareRowBuilder } from "./friends.js";
 import { hostRows, loadHosting } from "./hosting.js";
@@ -114,6 +115,7 @@ function createListCard(ledActivities) {
   const activities = loadActivities();
   const buildShareRow = createShareRowBuilder();
   const buildAnswerRows = createAnswerRowsBuilder();
+  const buildOwnSessionRows = createOwnSessionRowsBuilder();
   const hosting = loadHosting();
   const consultations = createResource(() => get("/campaign/me/consultations", {}));
   return (firstRows) => {
@@ -130,7 +132,7 @@ function createListCard(ledActivities) {
       const hasSomething = all.length > 0 || hostingRows.length > 0;
       return hasSomething ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`;
     });
-    const rows = [...firstRows, ...newsRows, ...activityRows, ...hostingRows, buildShareRow()];
+    const rows = [...firstRows, ...newsRows, ...activityRows, ...buildOwnSessionRows(), ...hostingRows, buildShareRow()];
     return card({}, html`${itemList(rows)}${activitiesStatus}`);
   };
 }

@@ -10,8 +10,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.languages import LANGUAGES
+from infra.core.errors import invalid
 from infra.database.attempts import count_own_action
 from infra.domain.list_edits import check_merged_length, merge_list_edit
+from infra.localisation.country.countries import HOME_COUNTRY
 from infra.programme.tree import Tree
 from infra.validation.fields import ChoiceField
 from infra.validation.partial_dates import PartialDate
@@ -29,6 +31,7 @@ from services.membership.member_details.formats import (
     VocabularyWords,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.postal_codes import is_valid_postal_code
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.revisions import revision_of
 from services.membership.member_details.schemas import (
@@ -109,7 +112,8 @@ class LeftResponse:
 def change_self(session: Session, vault: Vault, member: Member, changes: MePatch) -> None:
     """Apply a member's changes to their own details. The member must be locked.
 
-    Raises Invalid for a new date of birth that is below the minimum age.
+    Raises Invalid for a new date of birth that is below the minimum age, and for a new postcode
+    that the programme's country cannot have, unless the member lives abroad.
     """
     provided = dict(provided_fields(changes))
     for name in WORD_LISTS:
@@ -119,9 +123,19 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
             provided[name] = merge_list_edit(stored, earlier, provided[name])
             check_merged_length(name, provided[name], stored=stored, max_length=MAX_WORDS)
     patch = MemberPatch(**provided)
+    personal = vault.decrypt(member.personal)
     born = changes.birth_date
-    if born and str(born) != vault.decrypt(member.personal).get("birth_date"):
+    if born and str(born) != personal.get("birth_date"):
         check_minimum_age(born)
+    code = provided.get("postal_code")
+    is_at_home = provided.get("country", personal.get("country")) in (None, HOME_COUNTRY)
+    if (
+        code
+        and code != personal.get("postal_code")
+        and is_at_home
+        and not is_valid_postal_code(code)
+    ):
+        raise invalid("postal_code", "Not a postcode. Correct it, or send its `country`.")
     if changes.union:
         union = OwnUnion(**vars(changes.union), notice_version=current_version(session))
         patch = replace(patch, union=union)

@@ -53,6 +53,16 @@ def test_member_changes_own_details_but_not_name(membership: Client) -> None:
         assert list(problem["errors"]) == [name]
 
 
+def test_own_postcode_must_be_possible_unless_it_is_abroad(membership: Client) -> None:
+    own = Own(membership)
+
+    _, problem = own.call("PATCH", "", {"postal_code": "12"})
+
+    assert list(problem["errors"]) == ["postal_code"]
+    assert own.call("PATCH", "", {"postal_code": "90325"})[0] == 200
+    assert own.call("PATCH", "", {"postal_code": "101", "country": "IS"})[0] == 200
+
+
 def test_old_page_keeps_an_interest_that_was_added_since(membership: Client) -> None:
     own = Own(membership, interests=["vård"])
     own.call("PATCH", "", {"interests": ["vård", "skola"]})

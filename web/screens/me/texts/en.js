@@ -228,6 +228,7 @@ export default {
     "We have no payment recorded for {year} that covers today. A recent payment can take a few weeks to show.",
   "me.pay": "Pay the fee",
   "me.pay_short": "Pay",
+  "me.postal_code_invalid": "Check the postcode. If you live abroad, also choose your country.",
   "me.phone": "Telephone",
   "me.read_introduction": "Read the introduction",
   "me.roles": "My roles",

@@ -226,6 +226,7 @@ export default {
     "Vi har ingen betalning registrerad för {year} som gäller i dag. Det kan ta några veckor innan en betalning syns.",
   "me.pay": "Betala avgiften",
   "me.pay_short": "Betala",
+  "me.postal_code_invalid": "Kontrollera postnumret. Bor du utomlands väljer du också land.",
   "me.phone": "Telefon",
   "me.read_introduction": "Läs introduktionen",
   "me.roles": "Mina uppdrag",

@@ -31,7 +31,7 @@ def campaign_url(embedded):
 
 @pytest.fixture
 def report(embedded):
-    create(embedded, "/conversations", arena="phone", held_on=str(today()), count=3)
+    create(embedded, "/conversations", arena="door", held_on=str(today()), count=3)
 
 
 @pytest.fixture

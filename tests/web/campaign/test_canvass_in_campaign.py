@@ -109,6 +109,7 @@ def test_doors_tab_leads_a_newcomer_to_a_campaign_and_to_addresses(
     choose_more(page, "Ny kampanj")
     field(page, "Namn").fill("Maj")
     save(page, "Kampanjen är sparad.")
+    expect(page.locator(".toast a[href^='/doors/campaigns/']")).to_be_visible()
     click(page, START)
     expect(dialog.get_by_label("Kampanj")).to_contain_text("Maj")
     page.go_back()

@@ -10,6 +10,7 @@ import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { runMutation } from "../../../ui/mutation.js";
 import { withFinalNotice } from "../../../ui/submission.js";
+import { buildUrl } from "../../../ui/url.js";
 import { t } from "../texts/index.js";
 
 /** @typedef {Campaign["CampaignResponse"]} Stored */
@@ -114,7 +115,8 @@ export const createCampaign = (unit) =>
         const { id } = values;
         const body = { id, unit, ...readFixed(values), ...readChangeable(values) };
         await post("/campaign/campaigns", { body });
-        return { successMessage: t("campaigns.saved"), undo: () => deleteCampaign(id) };
+        const href = buildUrl(`/doors/campaigns/${id}`);
+        return { successMessage: t("campaigns.saved"), href, undo: () => deleteCampaign(id) };
       },
       change: async (values, first) => {
         const hasChangedFixed = Object.keys(values.diff(readFixed).changes).length > 0;

@@ -22,9 +22,11 @@ function renderButtons(report) {
       return { successMessage: t("reports.voided"), rowId: report.id };
     });
   const options = /** @type {const} */ ({ variant: "tertiary", ariaContext: description });
-  // A conversation at a door belongs to a visit, which only the volunteer can describe.
+  // A volunteer's conversation at a door belongs to a visit, which only the volunteer can describe.
   const correct =
-    report.arena === "door" ? nothing : button(t("reports.correct"), () => openReportForm(report), options);
+    report.arena === "door" && report.logged_by
+      ? nothing
+      : button(t("reports.correct"), () => openReportForm(report), options);
   return html`${correct}${button(t("reports.void"), strike, options)}`;
 }
 

@@ -21,7 +21,7 @@ export default {
     "The letters show postal addresses, and count as an export. It is logged, the members can see it, and the {role.leadership} gets an e-mail.",
   "letters.make": "Make the letters",
   "letters.no_address":
-    "These have no postal address either, and get no letter. Reach them in another way, and ask {role.register} to add the address.",
+    "These have no postal address either, and get no letter. Reach them in another way, and ask the {role.register} to add the address.",
   "letters.open": "Print letters",
   "letters.split": "Split the letter",
   "letters.title": "Letters",
@@ -103,7 +103,7 @@ export default {
     other: "The message is sent again to {count} members.",
   },
   "mailings.resend_nobody":
-    "Nobody else can be reached by e-mail now. Ask {role.register} to correct the addresses, or print letters.",
+    "Nobody else can be reached by e-mail now. Ask the {role.register} to correct the addresses, or print letters.",
   "mailings.result": "Result",
   "mailings.send": "Send …",
   "mailings.send_about": "“{subject}” goes to members in {unit}. A sent message cannot be taken back.",

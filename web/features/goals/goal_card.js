@@ -375,7 +375,7 @@ export function renderLocalTarget(goal) {
 /**
  * Returns the value as it will be once the lapsed memberships are ended. With 5 lapsed, 100 members become 95, and 20
  * departures (a ceiling) become 25. The server judges the status by this value, so the bar uses it too.
- * @param {Result} result
+ * @param {Pick<Result, "kind" | "value" | "lapsed">} result
  */
 export function valueAfterLapses({ kind, value, lapsed = 0 }) {
   const current = value ?? 0;

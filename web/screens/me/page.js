@@ -132,7 +132,14 @@ function createListCard(ledActivities) {
       const hasSomething = all.length > 0 || hostingRows.length > 0;
       return hasSomething ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`;
     });
-    const rows = [...firstRows, ...newsRows, ...activityRows, ...buildOwnSessionRows(), ...hostingRows, buildShareRow()];
+    const rows = [
+      ...firstRows,
+      ...newsRows,
+      ...activityRows,
+      ...buildOwnSessionRows(),
+      ...hostingRows,
+      buildShareRow(),
+    ];
     return card({}, html`${itemList(rows)}${activitiesStatus}`);
   };
 }

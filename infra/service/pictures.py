@@ -23,6 +23,10 @@ MAX_PICTURE_BODY = pictures.MAX_IMAGE_LENGTH + SMALL_BODY
 _CONVERSIONS = FairSemaphore(1, WAIT_SECONDS)
 """One conversion runs at a time, because a decoded picture needs much memory."""
 
+# malloc keeps what a native thread has used for that thread, and eventlet would use twenty in turn.
+# One converts a picture while the other writes a workbook.
+tpool.set_num_threads(2)
+
 
 def upload_picture(
     database: Database, owner: Owner, request: PictureRequest, title: Select[Any] | None = None

@@ -42,7 +42,7 @@ from services.membership.register.published_history import (
 )
 from services.membership.roles.endings import end_roles
 from services.membership.roles.held_roles import lock_open_roles
-from services.membership.roles.holders import check_may_change
+from services.membership.roles.holders import check_may_change, would_lose_office
 from services.membership.roles.models import Period
 from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from services.membership.welcome.mentorships import end_mentorships
@@ -81,16 +81,17 @@ class DeparturesResponse:
 def end_memberships(
     session: Session, members: Sequence[Member], request: DeparturesRequest
 ) -> DeparturesResponse:
-    """End the locked members' memberships, and pass over any that is refused.
+    """End the locked members' memberships, and pass over office holders and any that is refused.
 
-    For example, the caller may not end the membership of a chair. Raises the first refusal if no
-    membership could be ended.
+    Raises the first refusal, if there is one and no membership could be ended.
     """
     departure = DepartureRequest(left_on=request.left_on, reason=request.reason)
     ended_ids: list[UUID] = []
     already_ended_ids: list[UUID] = []
     refusals = []
     for member in members:
+        if would_lose_office(session, member):
+            continue
         try:
             with session.begin_nested():
                 if end_membership(session, member, departure).has_changed:
@@ -99,7 +100,7 @@ def end_memberships(
             (ended_ids if is_own else already_ended_ids).append(member.id)
         except Problem as refusal:
             refusals.append(refusal)
-    if not ended_ids and not already_ended_ids:
+    if refusals and not ended_ids and not already_ended_ids:
         raise refusals[0]
     return DeparturesResponse(ended_ids=ended_ids, already_ended_ids=already_ended_ids)
 

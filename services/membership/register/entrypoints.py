@@ -241,9 +241,10 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @http("POST", "/departures", "membership:write")
     def end_memberships(self, session: Session, body: DeparturesRequest) -> DeparturesResponse:
-        """End several memberships, except those that `POST /members/{member_id}/leave` refuses.
+        """End several memberships, except those of members who hold an office.
 
-        If none can be ended, the response is the first refusal.
+        Those that `POST /members/{member_id}/leave` refuses are passed over too. If none can be
+        ended, the response is the first such refusal.
         """
         members = self._lock_reachable_members(session, body.member_ids)
         return departures.end_memberships(session, members, body)

@@ -1,4 +1,4 @@
-"""Transfers a member to another unit, and ends the roles that they leave behind.
+"""Transfers a member to another unit, and ends the roles and mentorships that they leave behind.
 
 A transfer is normally published as one event. If it contradicts transfers that are already
 published, it is made in `republishing_history`, which voids the member's events and publishes them
@@ -42,6 +42,11 @@ from services.membership.roles.endings import end_roles
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.member_changes import Refusals, resume_roles_left_behind
+from services.membership.welcome.mentorship_upkeep import (
+    end_mentorships_left_behind,
+    lock_open_mentorships,
+    resume_mentorships,
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,7 +59,7 @@ class TransferRequest(Revised):
 
 @dataclass(frozen=True)
 class Moved:
-    """The member, and the roles that a move back could not reopen."""
+    """The member, and the roles and mentorships that a move back could not reopen."""
 
     value: Member
     has_changed: bool
@@ -68,7 +73,7 @@ def transfer_member(
 
     `has_changed` is False for a replayed request. A transfer does not count as joining or leaving
     the party. The member keeps only the roles in the new unit and its ancestors. A move back on
-    the same day undoes the transfer, and reopens the roles that it ended.
+    the same day undoes the transfer, and reopens the roles and mentorships that it ended.
 
     The member must be locked.
     """
@@ -92,9 +97,11 @@ def transfer_member(
     end_roles(session, left_behind, on)
     for held_role in left_behind:
         held_role.transferred_on = on
+    end_mentorships_left_behind(session, tree, lock_open_mentorships(session, member.id), on)
     if not replaced:
         return Moved(member, has_changed=True)
     refusals = resume_roles_left_behind(session, tree, member.id, unit, [on])
+    refusals |= resume_mentorships(session, tree, member.id, on)
     return Moved(member, has_changed=True, refusals=refusals)
 
 

@@ -34,8 +34,16 @@ _OPEN_NON_TASK_CONDITION = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TA
 ROLE_HOLDER_CONDITION = Member.id.in_(select(HeldRole.member_id).where(_OPEN_NON_TASK_CONDITION))
 """SQL condition on a member: they are an officer, or hold an elected office.
 
-When unpaid memberships are ended in bulk, these members are left out.
+Their memberships are not ended in bulk, because only the page of one person warns of what ends.
 """
+
+
+def would_lose_office(session: Session, member: Member, kept_units: Collection[str] = ()) -> bool:
+    """Return whether the member meets `ROLE_HOLDER_CONDITION` outside `kept_units`."""
+    held_condition = exists().where(
+        HeldRole.member_id == member.id, _OPEN_NON_TASK_CONDITION, HeldRole.unit.not_in(kept_units)
+    )
+    return bool(session.scalar(select(held_condition)))
 
 
 def check_may_change(

@@ -25,7 +25,8 @@ class Period:
     """Mixin for rows with a start date and an optional end date.
 
     If a member's departure or merge ended the row, `departure_or_merge_on` is the date of that
-    departure or merge, so that undoing it can find the row and reopen it.
+    departure or merge, so that undoing it can find the row and reopen it. In a mentorship, it can
+    also be the date of a move.
     `original_ended_on` is an end that a departure, reported late, has replaced with an earlier one.
     """
 

@@ -1,6 +1,6 @@
-"""Updates a member's mentorships when the member leaves, is merged or is erased, and exports them.
+"""Updates a member's mentorships when they leave, move, are merged or erased, and exports them.
 
-A departure or a merge can end a mentorship, and stores its own day in `departure_or_merge_on`.
+A departure, a move or a merge can end a mentorship, and stores its day in `departure_or_merge_on`.
 If it is voided, `resume_mentorships` finds the mentorship by that day. For example, Anna is
 recorded as having left on 3 May, which ends her mentorship of Bo. Voiding that departure reopens
 it, but not a mentorship that an officer happened to end on 3 May.
@@ -13,8 +13,8 @@ from uuid import UUID
 from sqlalchemy import delete, or_, select
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.units import Unit
 from infra.localisation import clock
+from infra.programme.tree import Tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.welcome.mentorships import (
@@ -23,6 +23,7 @@ from services.membership.welcome.mentorships import (
     end_mentorships,
     has_other_mentor,
     involved_condition,
+    mentor_role_condition,
 )
 
 
@@ -32,14 +33,41 @@ def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentors
     return session.scalars(query.order_by(Mentorship.id).with_for_update()).all()
 
 
-def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict[UUID, str]:
-    """Reopen the mentorships that ended because the member left, or was merged, on `left_on`.
+def end_mentorships_left_behind(
+    session: Session, tree: Tree, mentorships: Sequence[Mentorship], on: date
+) -> None:
+    """End those of the locked, open mentorships whose unit the mentor or the mentee has left."""
+    ending = [row for row in mentorships if _is_left_behind(session, tree, row)]
+    end_mentorships(session, ending, on)
+    for mentorship in ending:
+        mentorship.departure_or_merge_on = on
+
+
+def _is_left_behind(session: Session, tree: Tree, mentorship: Mentorship) -> bool:
+    """Return whether one of the two is outside the unit. A district's mentor may live elsewhere."""
+
+    def is_inside(member_id: UUID) -> bool:
+        home = session.scalars(select(Member.unit).filter_by(id=member_id)).one()
+        return tree.within(home, mentorship.unit)
+
+    if not is_inside(mentorship.mentee_id):
+        return True
+    role_condition = mentor_role_condition(tree, mentorship.mentor_id, mentorship.unit)
+    return not (is_inside(mentorship.mentor_id) or session.scalar(select(role_condition)))
+
+
+def resume_mentorships(
+    session: Session, tree: Tree, member_id: UUID, left_on: date
+) -> dict[UUID, str]:
+    """Reopen the mentorships that ended because the member left, moved or was merged on `left_on`.
 
     Returns the reason for each mentorship that cannot be reopened.
     """
     refusals = {}
     query = select(Mentorship).where(
-        involved_condition(member_id), Mentorship.departure_or_merge_on == left_on
+        involved_condition(member_id),
+        Mentorship.departure_or_merge_on == left_on,
+        Mentorship.mentor_id != Mentorship.mentee_id,  # The two may have been merged.
     )
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         pair_condition = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
@@ -47,8 +75,10 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
         if former:
             refusals[mentorship.id] = "The other member has left."
             _end_with_departure(session, mentorship, former)
-        elif not session.get_one(Unit, mentorship.unit).open:
+        elif not tree.check_known(mentorship.unit).open:
             refusals[mentorship.id] = "The mentorship's unit has closed."
+        elif _is_left_behind(session, tree, mentorship):
+            refusals[mentorship.id] = "The mentor or the mentee has moved to another unit."
         elif has_other_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."
         else:

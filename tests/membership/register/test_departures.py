@@ -1,6 +1,9 @@
 """Tests that roles and mentorships end when a member leaves or transfers, and the leaving day."""
 
 from datetime import date, timedelta
+from uuid import UUID
+
+import pytest
 
 from infra.database import Database
 from infra.localisation import clock
@@ -12,6 +15,7 @@ from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import (
     STARTED,
     create_mentorship,
@@ -75,6 +79,64 @@ def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) ->
     with database.transaction() as session:
         assert lock_open_mentorships(session, one) == []
         assert len(lock_open_roles(session, one)) == 1
+
+
+def count_mentorships(database: Database, member_id: UUID) -> int:
+    with database.transaction() as session:
+        return len(lock_open_mentorships(session, member_id))
+
+
+@pytest.mark.parametrize("mover", ["mentor_id", "mentee_id"])
+def test_transfer_ends_a_mentorship_until_it_is_undone(
+    database: Database, vault: Vault, mover: str
+) -> None:
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    create_mentorship(database, request)
+
+    transfer(database, getattr(request, mover), "1281", LEFT)
+    assert count_mentorships(database, request.mentee_id) == 0
+
+    transfer(database, getattr(request, mover), "1280", LEFT)
+    assert count_mentorships(database, request.mentee_id) == 1
+
+
+def test_districts_mentor_keeps_mentees_on_moving_within_it(
+    database: Database, vault: Vault
+) -> None:
+    mentor = seed_mentor(database, vault, unit="skane")
+    create_mentorship(database, mentorship_request(mentor, seed_member(database, vault)))
+
+    transfer(database, mentor, "1281", LEFT)
+
+    assert count_mentorships(database, mentor) == 1
+
+
+def test_merge_into_another_unit_ends_a_mentorship_until_it_is_undone(
+    database: Database, vault: Vault
+) -> None:
+    do = Changes(database, vault)
+    mentor, mentee = seed_mentor(database, vault), do.join()
+    create_mentorship(database, mentorship_request(mentor, mentee))
+
+    do.merge(mentee, do.join(unit="1281"))
+    assert count_mentorships(database, mentor) == 0
+
+    do.void_merge(mentee)
+    assert count_mentorships(database, mentee) == 1
+
+
+def test_voided_departure_reopens_no_mentorship_with_somebody_who_has_moved(
+    database: Database, vault: Vault
+) -> None:
+    do = Changes(database, vault)
+    mentor, mentee = seed_mentor(database, vault), do.join()
+    create_mentorship(database, mentorship_request(mentor, mentee))
+    do.leave(mentee)
+    do.transfer(mentor)
+
+    do.void_departure(mentee)
+
+    assert count_mentorships(database, mentee) == 0
 
 
 def test_backdated_departure_cannot_end_role_before_start_date(

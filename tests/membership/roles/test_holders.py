@@ -10,7 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
+from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.register.departures import DeparturesRequest, end_memberships
 from services.membership.roles.corrections import void_role
 from services.membership.roles.endings import end_role
 from services.membership.roles.member_changes import export_roles
@@ -115,7 +117,30 @@ def test_only_who_could_appoint_imports_a_holders_cells(do: Changes, cells: dict
 
     assert published_events(do.database) == before
     with acting_as(above, "skane", "chair"):
-        assert do.apply_row(holder, **cells) == ("ended" if "left_on" in cells else "changed")
+        assert do.apply_row(holder, **cells) == ("unchanged" if "left_on" in cells else "changed")
+
+
+@pytest.mark.parametrize("cells", [{"unit": "1281"}, DEPARTURE_CELLS])
+def test_officers_import_ends_no_role_but_makes_the_rows_other_changes(
+    do: Changes, cells: dict[str, str]
+) -> None:
+    chair = officer(do.database, do.vault, "chair", "1280")
+
+    with acting_as(uuid4(), "skane", "chair"):
+        assert do.apply_row(chair, **cells, email="ny@example.se") == "changed"
+
+    with do.database.read_only() as session:
+        assert session.scalars(select(HeldRole.ended_on)).all() == [None]
+
+
+def test_ending_several_memberships_passes_over_officers(do: Changes) -> None:
+    chair = officer(do.database, do.vault, "chair", "1280")
+    mentor = officer(do.database, do.vault, "mentor", "1280")
+    request = DeparturesRequest(member_ids=[chair, mentor], left_on=LEFT, reason="unpaid")
+
+    with acting_as(chair, "1280", "chair", reach="1280"), do.database.transaction() as session:
+        members = [locked(session, Member, member_id) for member_id in request.member_ids]
+        assert end_memberships(session, members, request).ended_ids == [mentor]
 
 
 def test_holder_changes_own_address_but_moves_no_role(do: Changes) -> None:

@@ -20,6 +20,7 @@ from infra.database.queries import get_row
 from infra.domain.organisation.units import load_tree
 from infra.domain.revisions import Revised
 from infra.events import outbox
+from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
@@ -57,7 +58,11 @@ from services.membership.roles.willingness import (
     reassign_consents,
 )
 from services.membership.welcome.calls import publish_welcomes, reassign_calls
-from services.membership.welcome.mentorship_upkeep import reassign_mentorships
+from services.membership.welcome.mentorship_upkeep import (
+    end_mentorships_left_behind,
+    lock_open_mentorships,
+    reassign_mentorships,
+)
 from services.membership.welcome.onboarding_events import merge_journeys
 
 MERGEABLE_STATUSES = ("member", "left")
@@ -133,7 +138,11 @@ def merge_members(
             reassign(session, member_id, into_id)
     if target.left_on is not None:
         end_roles_and_mentorships(session, into_id, target.left_on)
-    check_no_roles_left_behind(session, load_tree(session), target)
+    tree = load_tree(session)
+    check_no_roles_left_behind(session, tree, target)
+    end_mentorships_left_behind(
+        session, tree, lock_open_mentorships(session, into_id), clock.today()
+    )
     duplicate.status = "merged"
     duplicate.merged_into = into_id
     if duplicate.confirmed_at is not None:

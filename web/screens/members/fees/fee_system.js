@@ -58,8 +58,8 @@ export function renderDownloadChangesButton(unit, count, mayExportContactDetails
 }
 
 /**
- * Ends the memberships, and returns the toast's message and undo. If the server refuses one, for example because that
- * member holds a role, it still ends the others.
+ * Ends the memberships, and returns the toast's message and undo. If the server passes over one, for example because that
+ * member holds an office, it still ends the others.
  *
  * @param {Member[]} members
  * @param {Membership["DeparturesRequest"]["reason"]} reason

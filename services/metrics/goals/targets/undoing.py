@@ -11,14 +11,18 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import Float, String, delete, select
+from sqlalchemy import Float, String, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.core.errors import Conflict
 from infra.database import Base, UtcDateTime
 from infra.database.clock_leaps import trusted_now
+from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from services.metrics.counting.scoreboard_versions import ALL_UNITS, note_changed
+from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.scoreboard import GoalReader
 from services.metrics.goals.targets.carry_over import latest_targets
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
 from services.metrics.goals.targets.use_cases import lock_targets
@@ -102,10 +106,14 @@ def find_replaced(session: Session, save: Save) -> list[ReplacedSetting]:
 
 
 def undo_save(session: Session, save: Save, *, author: str) -> list[Key]:
-    """Put back what the save replaced. Return what has been changed since, and therefore stays."""
+    """Put back what the save replaced. Return what has been changed since, and therefore stays.
+
+    Raises Conflict if it would take back a share of the target above that has been given away.
+    """
     lock_targets(session)
     replaced_settings = find_replaced(session, save)
     stored = _read_settings(session, save.year, {replaced.unit for replaced in replaced_settings})
+    remainders = _contested_remainders(session, replaced_settings)
     changed_since = []
     for replaced in replaced_settings:
         key = _key_of(replaced)
@@ -117,7 +125,52 @@ def undo_save(session: Session, save: Save, *, author: str) -> list[Key]:
             _put_back(session, replaced)
             session.delete(replaced)
             note_changed(session, ALL_UNITS)
+    for (goal, parent), before in remainders.items():
+        if _remainder(session, goal, parent, save.year) < min(before, 0):
+            raise Conflict(
+                "parts_exceed_target",
+                "The parts would exceed the target above, because targets have changed since. "
+                "Lower another part first.",
+            )
     return changed_since
+
+
+def _contested_remainders(
+    session: Session, replaced_settings: Collection[ReplacedSetting]
+) -> dict[tuple[str, str], float]:
+    """Return what is left of each divided target that somebody has worked on since the save.
+
+    The keys are a goal and the unit whose target is divided.
+    """
+    tree = load_tree(session)
+    divided = {
+        (replaced.goal, parent): replaced
+        for replaced in replaced_settings
+        if replaced.what == "target" and replaced.goal in GOALS
+        if GOALS[replaced.goal].is_divisible and (parent := tree.check_known(replaced.unit).parent)
+    }
+    remainders = {}
+    for (goal, parent), replaced in divided.items():
+        saved_units = {row.unit for row in replaced_settings if row.goal == goal}
+        newer_condition = exists().where(
+            Target.goal == goal,
+            Target.unit.in_({parent, *tree.children(parent)} - saved_units),
+            ~Target.local,
+            Target.set_at > replaced.saved_at,
+        )
+        if session.scalar(select(newer_condition)):
+            remainders[goal, parent] = _remainder(session, goal, parent, replaced.year)
+    return remainders
+
+
+def _remainder(session: Session, goal: str, unit: str, year: int) -> float:
+    session.flush()
+    tree = load_tree(session)
+    children = tree.children(unit)
+    reader = GoalReader(session, tree, Period(year, clock.today()))
+    return (
+        reader.targets([unit, *children], GOALS[goal]).remainder(GOALS[goal], unit, children) or 0
+    )
 
 
 def _key_of(replaced: ReplacedSetting) -> Key:

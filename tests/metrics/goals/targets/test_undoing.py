@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.core.errors import Conflict
 from infra.domain.organisation.units import load_tree
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
@@ -64,3 +65,18 @@ def test_newer_target_stands_and_is_named(metrics: Metrics) -> None:
         assert set(session.execute(select(Target.year, Target.value))) == {(2026, 20), (2027, 31)}
         history = select(TargetChange.previous, TargetChange.value)
         assert session.execute(history.order_by(TargetChange.number)).all()[-1] == (35, 20)
+
+
+def test_undo_takes_back_no_share_that_has_been_given_away(metrics: Metrics) -> None:
+    identity = Save(uuid4(), UNIT, 2027)
+    with metrics.database.transaction() as session:
+        tree = load_tree(session)
+        parent = tree.path(UNIT)[1]
+        sibling = next(code for code in tree.children(parent) if code != UNIT)
+        for unit in (parent, UNIT):
+            set_target(session, GOALS[KEY], 2027, unit, 100, local=False, author="a")
+        save(session, identity, GoalChange(key=KEY, target=60))
+        set_target(session, GOALS[KEY], 2027, sibling, 40, local=False, author="c")
+
+    with pytest.raises(Conflict, match="exceed"), metrics.database.transaction() as session:
+        undo_save(session, identity, author="b")

@@ -10,19 +10,21 @@ to the school. Changing the place and the title from 3 March on gives all four t
 
 from collections.abc import Callable, Iterable
 from datetime import date, datetime
-from functools import partial
 from typing import Any
 
 from sqlalchemy.orm import Session
 
 from infra.core.errors import invalid
+from infra.domain.takedowns import is_removed
+from infra.events.versions import next_version
 from infra.programme.tree import Tree
 from services.campaign.activities.announcements import grouped_announcements
 from services.campaign.activities.models import Activity
-from services.campaign.activities.queries import lock_later_dates
+from services.campaign.activities.queries import later_dates_of, lock_series
 from services.campaign.activities.schemas import LAST_INSTANT, ChangedDetails
 from services.campaign.activities.series_dates import Hours, nth_day
-from services.campaign.activities.use_cases import apply_change
+from services.campaign.activities.signups.use_cases import adjust_signups_to_activity
+from services.campaign.activities.use_cases import apply_change, set_values
 
 FieldGroup = tuple[str, ...]
 TIMES = ("starts_at", "ends_at", "held_on")
@@ -33,11 +35,31 @@ Every other field, such as `title`, is a group by itself.
 """
 
 
+PLANNED_ONLY_GROUPS: set[FieldGroup] = {("leader_id",), ("capacity",)}
+"""A cancelled date keeps these, because a change of them must ask or move people."""
+
+
+def follows_series(later: Activity) -> bool:
+    """Return whether the date takes its series' changes. A cancelled one may yet be restored."""
+    if later.status == "cancelled":
+        return not (later.is_hosted or later.cancel_reason == "mistake" or is_removed(later.title))
+    return later.status == "planned"
+
+
 def change_series(session: Session, tree: Tree, edited: Activity, request: ChangedDetails) -> None:
-    """Apply the request to `edited`, and copy what it changed to the later planned dates."""
-    later_dates = lock_later_dates(session, edited)
+    """Apply the request to `edited`, and copy what it changed to the later dates."""
+
+    def apply(activity: Activity, change: ChangedDetails) -> list[str]:
+        if activity is edited or activity.status == "planned":
+            return apply_change(session, tree, activity, change)
+        if changed_fields := set_values(activity, change):  # Nobody needs news of a cancelled date.
+            activity.version = next_version(session, activity.version)
+            adjust_signups_to_activity(session, activity)
+        return changed_fields
+
+    later_dates = later_dates_of(lock_series(session, edited), edited)
     with grouped_announcements(session):  # Participants get one mail about all the dates.
-        spread_change(edited, later_dates, request, partial(apply_change, session, tree))
+        spread_change(edited, later_dates, request, apply)
 
 
 def spread_change(
@@ -50,8 +72,10 @@ def spread_change(
     changed_fields = apply(edited, request)
     changed_groups = _groups_of(changed_fields)
     has_new_day = "held_on" in changed_fields
-    for later in later_dates:
+    for later in filter(follows_series, later_dates):
         followed_groups = changed_groups - _groups_of(later.own_fields)
+        if later.status == "cancelled":
+            followed_groups -= PLANNED_ONLY_GROUPS
         day = _day_following(edited, later) if has_new_day else later.held_on
         apply(later, _copy_of(edited, followed_groups, day))
 

@@ -63,17 +63,27 @@ def test_edit_and_its_repetition_say_what_was_changed_and_skipped(
     change(session, dates[1], only_this=True, place="Parken")
     cancel_activity(session, dates[2], "weather")
     sign_up(session, dates[3])
-    request = SeriesChange(place="Skolan")
+    request = SeriesChange(place="Skolan", capacity=30)
 
     result, repeated = (make_edit(session, load_tree(session), dates[0], request) for _ in range(2))
 
     assert result == repeated
-    assert [day.day for day in result.days] == [2, 23]
+    assert [day.day for day in result.days] == [2, 9, 23]
     assert [(occasion.day.day, occasion.reason) for occasion in result.skipped] == [
         (9, "own"),
         (16, "cancelled"),
     ]
     assert result.tells_participants
+
+
+def test_restored_date_has_followed_its_series(session: Session, dates: list[Activity]) -> None:
+    cancel_activity(session, dates[2], "weather")
+    later_end = dates[2].ends_at + timedelta(hours=1)
+    change(session, dates[0], place="Skolan", ends_at=dates[0].ends_at + timedelta(hours=1))
+
+    restore_activity(session, dates[2])
+
+    assert (dates[2].place, dates[2].ends_at) == ("Skolan", later_end)
 
 
 def test_corrected_form_is_undone_whole(session: Session, dates: list[Activity]) -> None:

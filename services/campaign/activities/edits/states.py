@@ -20,7 +20,7 @@ from sqlalchemy.orm import Session
 
 from services.campaign.activities.edits.models import ActivityEdit
 from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.queries import later_planned_dates
+from services.campaign.activities.queries import later_dates_of
 from services.campaign.activities.schemas import ChangedDetails
 from services.campaign.activities.series_changes import GROUPS, FieldGroup, spread_change
 from services.campaign.activities.use_cases import set_values
@@ -103,7 +103,7 @@ def replay(dates: Sequence[Activity], states: States, edit: ActivityEdit) -> Sta
     }
     edited = copies[str(edit.activity_id)]
     only_this = edit.request["only_this"]
-    later = [] if only_this else later_planned_dates(list(copies.values()), edited)
+    later = [] if only_this else later_dates_of(list(copies.values()), edited)
     if reason := edit.request.get("reason"):
         for cancelled in (edited, *later):
             if cancelled.status == "planned":

@@ -21,7 +21,11 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import lock_series
 from services.campaign.activities.schemas import ChangedDetails
 from services.campaign.activities.series import cancel_series
-from services.campaign.activities.series_changes import change_series
+from services.campaign.activities.series_changes import (
+    PLANNED_ONLY_GROUPS,
+    change_series,
+    follows_series,
+)
 from services.campaign.activities.use_cases import MOVING_FIELDS, cancel_activity, change_activity
 
 ANNOUNCED_FIELDS = {*MOVING_FIELDS, "status"}
@@ -106,6 +110,7 @@ def _describe(
     changed = [
         occasion
         for occasion in own_dates
+        if before[str(occasion.id)]["status"] != "cancelled"
         if differing_parts(before[str(occasion.id)], after[str(occasion.id)])
     ]
     coming = [occasion for occasion in changed if occasion.ends_at > clock.now()]
@@ -127,13 +132,14 @@ def _find_skipped(
     edited_after = after[str(edited.id)]
     parts = differing_parts(edited_before, edited_after)
     names = {name for part in parts for name in part}
+    is_for_planned_only = "status" in names or any((name,) in PLANNED_ONLY_GROUPS for name in names)
     for later in dates[dates.index(edited) + 1 :]:
         earlier = before[str(later.id)]
         if not parts or earlier["cancel_reason"] == "mistake":
             continue
         if later.unit != edited.unit:
             yield SkippedDate(day=later.held_on, reason="other_unit")
-        elif earlier["status"] != "planned":
+        elif earlier["status"] != "planned" and (is_for_planned_only or not follows_series(later)):
             yield SkippedDate(day=later.held_on, reason=earlier["status"])
         elif names.intersection(later.own_fields):
             yield SkippedDate(day=later.held_on, reason="own")

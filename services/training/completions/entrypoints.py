@@ -16,7 +16,7 @@ from infra.service import Service, http, timer
 from infra.transport.http import batch
 from infra.transport.http.batch import Batch, BatchItems, LoadedItems
 from infra.validation.batch_results import BatchResponse
-from infra.validation.schema import EmptyRequest
+from infra.validation.schema import EmptyRequest, from_attributes
 from services.training.completions import queries, schemas, session_reports, use_cases, voiding
 from services.training.completions.introduction import (
     IntroductionRequest,
@@ -31,6 +31,7 @@ from services.training.completions.introduction import (
 )
 from services.training.courses import catalogue
 from services.training.courses.models import CourseSession
+from services.training.enrolments.reversals import has_lost_seat
 from services.training.obligations.records import Completion
 
 
@@ -109,7 +110,6 @@ class CompletionEntrypoints(Service):
         "POST",
         "/completions/<uuid:completion_id>/void",
         "training:write",
-        response=schemas.CompletionResponse,
         handler_authorises=("completion_id",),
         in_stable_api=True,
         needs_recent_passkey=False,
@@ -121,10 +121,12 @@ class CompletionEntrypoints(Service):
         tree: Tree,
         completion_id: UUID,
         body: schemas.CompletionVoidRequest,
-    ) -> Completion:
+    ) -> schemas.VoidedCompletionResponse:
         """Void a mistaken course completion. The party may then have to offer the course again."""
         can_access = partial(self.caller.can_access, tree)
-        return voiding.void_completion(session, can_access, completion_id, body.revision)
+        completion = voiding.void_completion(session, can_access, completion_id, body.revision)
+        is_lost = has_lost_seat(session, completion)
+        return from_attributes(schemas.VoidedCompletionResponse, completion, has_lost_seat=is_lost)
 
     @http(
         "POST",

@@ -44,6 +44,12 @@ derive_revision(Completion, CompletionResponse)
 
 
 @dataclass(frozen=True, kw_only=True)
+class VoidedCompletionResponse(CompletionResponse):
+    has_lost_seat: bool
+    """Whether the member still lacks a seat in another session that the completion cost them."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class CompletionsQuery(UnitPageQuery):
     sent_by_me: QueryBool = False
     """If true, only the completions that your own connection has sent."""

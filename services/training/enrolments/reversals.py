@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Literal, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import String, delete, select, update
+from sqlalchemy import String, delete, exists, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, UtcDateTime
@@ -139,6 +139,18 @@ def reverse_changes(
     return sorted(member_id for member_id in member_ids if member_id in unseated_ids)
 
 
+def has_lost_seat(session: Session, completion: Completion) -> bool:
+    """Return whether the completion's report took a seat from its member, who still lacks it."""
+    lost_condition = exists().where(
+        EnrolmentChange.completion_id == completion.id,
+        EnrolmentChange.cause == "report",
+        EnrolmentChange.earlier_state == "enrolled",
+        EnrolmentChange.enrolment_id == Enrolment.id,
+        Enrolment.state == "withdrawn",
+    )
+    return bool(session.scalar(select(lost_condition)))
+
+
 def _reverse_in_session(
     session: Session, course_session: CourseSession, changes: Mapping[Enrolment, EnrolmentChange]
 ) -> None:
@@ -159,8 +171,8 @@ def _reverse_in_session(
         if change.earlier_state is None:
             session.delete(enrolment)
             continue
-        has_lost_seat = change.earlier_state == "enrolled" and _is_full(session, course_session)
-        enrolment.state = "waiting" if has_lost_seat else change.earlier_state
+        is_seat_taken = change.earlier_state == "enrolled" and _is_full(session, course_session)
+        enrolment.state = "waiting" if is_seat_taken else change.earlier_state
         enrolment.number = not_none(change.earlier_number)
         enrolment.enrolled_at = not_none(change.earlier_enrolled_at)
         enrolment.offer_id = change.earlier_offer_id

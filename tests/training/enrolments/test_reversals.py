@@ -16,7 +16,7 @@ from services.training.completions.voiding import restore_completion, undo_repor
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import list_enrolments
-from services.training.enrolments.reversals import EnrolmentChange
+from services.training.enrolments.reversals import EnrolmentChange, has_lost_seat
 from services.training.enrolments.schemas import EnrolmentsQuery
 from services.training.enrolments.use_cases import withdraw_enrolment
 from services.training.obligations.models import Obligation
@@ -111,6 +111,16 @@ def test_seat_that_somebody_took_later_stands_and_is_named(
     assert answers == [[ANNA], [ANNA]]
     states = enrolment_states(session, sessions.coming)
     assert list(states.items()) == [(ANNA, "waiting"), (BO, "enrolled"), (CLAES, "waiting")]
+
+
+@pytest.mark.parametrize("had_seat", [False, True])
+def test_voided_completion_tells_of_the_seat_that_it_cost(
+    session: Session, sessions: Sessions, had_seat: bool
+) -> None:
+    enrol(session, sessions.coming, ANNA if had_seat else CLAES, BO)
+    [completion_id] = report(session, sessions.held, ANNA)
+
+    assert has_lost_seat(session, void_completion(session, everywhere, completion_id)) == had_seat
 
 
 def test_member_who_has_left_gets_no_seat_back(session: Session, sessions: Sessions) -> None:

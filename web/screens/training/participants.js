@@ -148,8 +148,9 @@ function renderRowButtons(session, participant, all) {
 
   if (completion_id) {
     const removeCompletion = async () => {
-      await voidCompletion(completion_id);
-      return { successMessage: t("courses.voided", { name }), undo: () => restoreCompletion(completion_id) };
+      const { has_lost_seat } = await voidCompletion(completion_id);
+      const successMessage = t(has_lost_seat ? "courses.voided_without_seat" : "courses.voided", { name });
+      return { successMessage, isIncomplete: has_lost_seat, undo: () => restoreCompletion(completion_id) };
     };
     return button(t("courses.void"), () => runMutation(removeCompletion), options);
   }

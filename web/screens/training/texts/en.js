@@ -58,6 +58,8 @@ export default {
   "courses.has_completed": "Completed",
   "courses.void": "Remove the mark",
   "courses.voided": "{name} no longer counts as having completed it.",
+  "courses.voided_without_seat":
+    "{name} no longer counts as having completed it. The mark gave away their seat in another session, so enrol them there again.",
   "courses.new_course": "New course",
   "courses.created": "The course is created.",
   "courses.owner": "Belongs to",

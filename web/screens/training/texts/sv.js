@@ -58,6 +58,8 @@ export default {
   "courses.has_completed": "Klar",
   "courses.void": "Ta bort markeringen",
   "courses.voided": "{name} står inte längre som klar.",
+  "courses.voided_without_seat":
+    "{name} står inte längre som klar. Markeringen släppte personens plats vid ett annat kurstillfälle, så anmäl personen dit igen.",
   "courses.new_course": "Ny kurs",
   "courses.created": "Kursen är skapad.",
   "courses.owner": "Hör till",

@@ -71,6 +71,10 @@ class Tree:
         """Whether the unit with the given code equals `root` or is a descendant of `root`."""
         return root in self.path(code)
 
+    def left_by_move(self, code: str, new_place: str) -> set[str]:
+        """Return the units above `code` that `new_place` is not within."""
+        return set(self.path(code)) - {code, *self.path(new_place)}
+
     def children(self, code: str) -> list[str]:
         """Return the sorted codes of the unit's direct children."""
         return list(self._children.get(code, ()))

@@ -110,6 +110,7 @@ forms.own = async (form) => {
   if (grant?.member_id !== shownMemberId) return showTemplate(null, { memberName: null, isSignedOut: true });
   /** @type {Campaign["OwnSignupRequest"]} */
   const body = { activity_id: form.dataset.activity ?? "", series: isChecked(form, "series") };
+  if (form.dataset.mode === "hybrid") body.remote = isChecked(form, "remote");
   /** @type {Campaign["OwnSignup"]} */
   const { status } = await callApi("/campaign/me/signups", body, headersFor(grant));
   showTemplate(status);

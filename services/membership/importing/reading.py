@@ -29,6 +29,7 @@ from services.membership.importing.recruiters import link_next_recruiters
 from services.membership.importing.rows.weights import CHUNK_WEIGHT
 from services.membership.importing.stopping import fail_import
 from services.membership.importing.totals import add_question
+from services.membership.member_details.unit_versions import MERGED_UNITS
 from services.membership.member_details.vault import Vault
 from services.membership.roles.holders import APPOINT_SCOPE
 
@@ -109,6 +110,7 @@ def _build_task(job: ImportJob, vault: Vault) -> Task:
     with job.database.read_only() as session:
         tree = job.tree.get(session)
         remembered = recall(session, vault, upload.memory_key)["columns"]
+        successors = dict(session.execute(MERGED_UNITS).all())
     step: Describe | Validate = Describe(name="describe", remembered=remembered)
     if choices := details.get("choices"):
         step = Validate(
@@ -119,7 +121,7 @@ def _build_task(job: ImportJob, vault: Vault) -> Task:
             answers=choices["answers"],
             may_create=APPOINT_SCOPE in upload.rights["scopes"] and not upload.is_fees_only,
             unit=None if upload.unit == ROOT else upload.unit,
-            units=[asdict(node) for node in tree],
+            units=[asdict(node) | {"merged_into": successors.get(node.code)} for node in tree],
         )
     return Task(
         source="screened_copy" if details.get("is_screened") else "upload",

@@ -17,7 +17,7 @@ from services.membership.member_details.vault import Vault
 
 WRITING_STATUSES = ("created", "changed", "ended")
 
-SPELLING_QUESTIONS = ("similar_unit", "related_unit", "paid_year", "capitals")
+SPELLING_QUESTIONS = ("similar_unit", "related_unit", "merged_unit", "paid_year", "capitals")
 """The causes of the questions about how to read a cell, such as a misspelt unit name."""
 
 

@@ -1,6 +1,6 @@
 from datetime import date
 
-from sqlalchemy import ForeignKey, String
+from sqlalchemy import ForeignKey, String, select
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
@@ -16,3 +16,9 @@ class UnitVersion(Base):
     parent: Mapped[str | None] = mapped_column(String(64))
     valid_from: Mapped[date]
     merged_into: Mapped[str | None] = mapped_column(String(64))
+
+
+MERGED_UNITS = select(UnitVersion.unit, UnitVersion.merged_into).where(
+    UnitVersion.merged_into.is_not(None)
+)
+"""Selects the code of each merged unit, and that of its successor."""

@@ -40,8 +40,13 @@ from services.membership.register.published_history import (
 )
 from services.membership.roles.endings import end_roles
 from services.membership.roles.held_roles import lock_open_roles
-from services.membership.roles.holders import OFFICER_CONDITION, check_may_change
+from services.membership.roles.holders import (
+    OFFICER_CONDITION,
+    check_may_change,
+    check_move_keeps_offices,
+)
 from services.membership.roles.models import HeldRole
+from services.membership.welcome.mentorship_upkeep import end_mentorships_after_unit_move
 from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
 MEMBERS_PER_PART = 500
@@ -135,6 +140,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     # looks at the officer's roles, which are about to end.
     for holder in holders:
         check_may_change(session, holder)
+    check_move_keeps_offices(session, tree, unit.code, into)
     for child in tree.children(unit.code):
         if tree.check_known(child).open:
             update_unit(session, get_unit(session, child), today, parent=into)
@@ -144,6 +150,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     for holder in holders:
         _end_roles_left_behind(session, tree, holder, into, today)
     _end_mentorships_in(session, unit.code, today)
+    end_mentorships_after_unit_move(session, tree.left_by_move(unit.code, into), today)
     _move_prospects(session, unit.code, into)
     session.execute(update(Petition).filter_by(unit=unit.code).values(unit=into))
     # The successor's officers get the unit's old files, which must not bring erased people back.

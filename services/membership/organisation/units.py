@@ -39,6 +39,8 @@ from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.contact_addresses import delete_contact_address
 from services.membership.organisation.unit_moves import parent_history, places_for_move
 from services.membership.roles.endings import end_roles_of_unit
+from services.membership.roles.holders import check_move_keeps_offices
+from services.membership.welcome.mentorship_upkeep import end_mentorships_after_unit_move
 
 MAX_POPULATION = 1_000_000_000
 
@@ -202,6 +204,7 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     check_not_before("on", on, history[0].valid_from, "the unit's first known day")
     if request.parent and is_moved:
         _check_move(tree, unit, request.parent)
+        check_move_keeps_offices(session, tree, code, moves[-1].parent or ROOT)
     if is_closing:
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         _check_closable(session, tree, unit)
@@ -217,6 +220,9 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
         update_unit(
             session, unit, place.valid_from, name=name, parent=place.parent, open=not is_closing
         )
+    if is_moved:
+        left_units = tree.left_by_move(code, unit.parent or ROOT)
+        end_mentorships_after_unit_move(session, left_units, unit.valid_from)
     if is_closing:
         end_roles_of_unit(session, unit.code, on)
     return Updated(unit, has_changed=True)

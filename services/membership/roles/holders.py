@@ -13,9 +13,10 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden
 from infra.database import AdvisoryLock, advisory_lock
+from infra.database.queries import subtree_condition
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import load_tree
-from infra.programme.tree import ROOT
+from infra.programme.tree import ROOT, Tree
 from infra.programme.vocabulary import TASK_ROLES
 from infra.security import context
 from infra.security.caller import Person
@@ -145,6 +146,26 @@ def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None
             raise Conflict(
                 "last_chair", "This is the party's last chair. Appoint another chair first."
             )
+
+
+def check_move_keeps_offices(session: Session, tree: Tree, unit: str, new_place: str) -> None:
+    """Raise Conflict if an officer would move a unit's members away from their offices above it.
+
+    `new_place` is the unit's new parent, or the unit that it is merged into. Operators are exempt.
+    """
+    left_units = tree.left_by_move(unit, new_place)
+    stranded_condition = exists().where(
+        _OPEN_NON_TASK_CONDITION,
+        HeldRole.unit.in_(left_units),
+        HeldRole.member_id == Member.id,
+        subtree_condition(Member.unit, tree, unit),
+    )
+    if context.current().person and session.scalar(select(stranded_condition)):
+        raise Conflict(
+            "member_has_roles_in_unit",
+            "Some of the unit's members hold roles in a unit above that they would leave. "
+            "End those roles, or transfer those members, first.",
+        )
 
 
 def has_roles(session: Session, member: Member) -> bool:

@@ -6,13 +6,14 @@ recorded as having left on 3 May, which ends her mentorship of Bo. Voiding that 
 it, but not a mentorship that an officer happened to end on 3 May.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
 from sqlalchemy import delete, or_, select
 from sqlalchemy.orm import Session
 
+from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.membership.member_details.member import Member
@@ -41,6 +42,15 @@ def end_mentorships_left_behind(
     end_mentorships(session, ending, on)
     for mentorship in ending:
         mentorship.departure_or_merge_on = on
+
+
+def end_mentorships_after_unit_move(
+    session: Session, left_units: Collection[str], on: date
+) -> None:
+    """End the mentorships in `left_units` of the members who have moved out with their unit."""
+    query = select(Mentorship).where(Mentorship.unit.in_(left_units), Mentorship.ended_on.is_(None))
+    if mentorships := session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
+        end_mentorships_left_behind(session, load_tree(session), mentorships, on)
 
 
 def _is_left_behind(session: Session, tree: Tree, mentorship: Mentorship) -> bool:

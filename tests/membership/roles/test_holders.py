@@ -10,16 +10,25 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, Forbidden
 from infra.database import Database
+from infra.localisation import clock
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.organisation.merges import merge_on_request
+from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.register.departures import DeparturesRequest, end_memberships
 from services.membership.roles.corrections import void_role
 from services.membership.roles.endings import end_role
 from services.membership.roles.member_changes import export_roles
 from services.membership.roles.models import HeldRole
+from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LATER, LEFT, Changes
-from tests.membership.factories.held_roles import create_role, role_request
+from tests.membership.factories.held_roles import (
+    create_mentorship,
+    create_role,
+    mentorship_request,
+    role_request,
+)
 from tests.membership.factories.members import personal_number_of, published_events
 from tests.membership.factories.officers import acting_as, as_system, officer
 from tests.support.concurrency import run_overlapping
@@ -141,6 +150,36 @@ def test_ending_several_memberships_passes_over_officers(do: Changes) -> None:
     with acting_as(chair, "1280", "chair", reach="1280"), do.database.transaction() as session:
         members = [locked(session, Member, member_id) for member_id in request.member_ids]
         assert end_memberships(session, members, request).ended_ids == [mentor]
+
+
+UNIT_MOVES: dict[str, Callable[[Session], object]] = {
+    "move": lambda session: change_unit(
+        session, lock_tree(session), "1280", UnitPatch(parent="gotland", on=clock.today())
+    ),
+    "merge": lambda session: merge_on_request(session, lock_tree(session), "1280", "0114"),
+}
+
+
+@pytest.mark.parametrize("name", UNIT_MOVES)
+def test_branch_does_not_take_the_districts_chair_away(do: Changes, name: str) -> None:
+    officer(do.database, do.vault, "chair", "skane")
+
+    with (
+        acting_as(uuid4(), "SE", "chair"),
+        pytest.raises(Conflict, match="roles in a unit above"),
+        do.database.transaction() as session,
+    ):
+        UNIT_MOVES[name](session)
+
+
+@pytest.mark.parametrize("name", UNIT_MOVES)
+def test_branch_that_leaves_ends_its_mentorships_in_the_district(do: Changes, name: str) -> None:
+    mentor = officer(do.database, do.vault, "mentor", "skane", home="1281")
+    create_mentorship(do.database, mentorship_request(mentor, do.join(), unit="skane"))
+
+    with acting_as(uuid4(), "SE", "chair"), do.database.transaction() as session:
+        UNIT_MOVES[name](session)
+        assert lock_open_mentorships(session, mentor) == []
 
 
 def test_holder_changes_own_address_but_moves_no_role(do: Changes) -> None:

@@ -11,6 +11,7 @@ from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
+from tests.web.steps.members import choose_more_option
 from tests.web.steps.roles import OWN, choose_member
 
 pytestmark = pytest.mark.extended
@@ -100,6 +101,21 @@ def test_member_outside_the_chosen_unit_is_offered_their_own_units(
     click(page, "Utse")
     units = page.get_by_role("dialog").get_by_label("Enhet", exact=True).locator("option")
     expect(units).to_have_text(["Skåne", "Lund"])
+
+
+def test_last_chair_is_warned_before_ending_her_role_or_membership(
+    page: Page, embedded: System
+) -> None:
+    dialog = page.get_by_role("dialog")
+    chair = sign_in(page, embedded, "chair", unused_branch(), name="Siv Sist")
+    page.goto("/roles")
+    choose_more(page.get_by_role("row").filter(has_text="Siv Sist"), "Avsluta")
+    expect(dialog).to_contain_text("utan ordförande")
+
+    page.goto(f"/members/{chair.member_id}")
+    choose_more_option(page, "Avsluta medlemskapet")
+    expect(dialog).to_contain_text("Enheten blir utan ordförande")
+    expect(dialog).to_contain_text("din egen post")
 
 
 def test_ending_a_role_warns_that_its_links_end(page: Page, embedded: System) -> None:

@@ -240,9 +240,11 @@ def test_guest_sees_a_move_before_the_form_is_sent(page: Page, embedded: System)
     assert guest_count(embedded, activity_id) == 1
 
 
-def open_as_member(page: Page, system: System) -> str:
+def open_as_member(page: Page, system: System, **details: str) -> str:
     """Open a new activity's public page as a signed-in member, and return the activity's id."""
     activity_id = plan_activity(system, "2518", "Quiz")
+    if details:
+        assert system.call("PATCH", "campaign", f"/activities/{activity_id}", details).ok
     sign_in(page, system, "member", name="Eva Ström")
     system.settle()
     page.goto(f"/mot-oss/2518/{activity_id}")
@@ -253,6 +255,18 @@ def open_as_member(page: Page, system: System) -> str:
 def member_count(system: System, activity_id: str) -> int:
     summary = system.call("GET", "campaign", f"/activities/{activity_id}/summary").json()
     return int(summary["signed_up_members"])
+
+
+@pytest.mark.extended
+def test_signed_in_member_attends_a_hybrid_meeting_online(page: Page, embedded: System) -> None:
+    activity_id = open_as_member(page, embedded, mode="hybrid", link="https://meet.example/rum")
+    page.get_by_label("Jag deltar på distans").check()
+    page.get_by_role("button", name="Jag kommer").click()
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+    [signup] = embedded.call("GET", "campaign", f"/activities/{activity_id}/signups").json()[
+        "items"
+    ]
+    assert signup["remote"]
 
 
 def test_signed_in_member_signs_up_without_typing(page: Page, embedded: System) -> None:

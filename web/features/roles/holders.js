@@ -13,6 +13,7 @@
 
 /** @import { Unit } from "../../types.js" */
 import { getAll } from "../../api/client.js";
+import { hasErrorCode } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
@@ -125,4 +126,23 @@ export async function fetchSignInStates(unitCode) {
     getAll("/access/holders", { query: { unit: unitCode, children: true, leaders: true } }),
   ]);
   return new Map(lists.flat().map((signIn) => [signIn.role_id, signIn]));
+}
+
+/**
+ * Returns the codes of the units that would have no leader if these roles ended.
+ * @param {{id: string, role: string, unit: string}[]} endingRoles
+ */
+export async function fetchUnitsLeftWithoutLeader(endingRoles) {
+  const units = new Set(endingRoles.filter(({ role }) => isLeader(role)).map(({ unit }) => unit));
+  const found = [...units].map(async (unit) => {
+    const query = { unit, open: true, own: true, leaders: true };
+    // The server refuses to end a role in a unit that the user may not read, so that needs no warning.
+    const leaders = await getAll("/membership/roles", { query }).catch((error) => {
+      if (hasErrorCode(error, "forbidden")) return [];
+      throw error;
+    });
+    const isLast = leaders.length && leaders.every((leader) => endingRoles.some(({ id }) => id === leader.id));
+    return isLast ? [unit] : [];
+  });
+  return (await Promise.all(found)).flat();
 }

@@ -5,7 +5,7 @@
 import { patch, post } from "../../api/client.js";
 import { limits } from "../../api/limits/membership.js";
 import { loadEmailAddress, renderAddressFacts } from "../../features/roles/address.js";
-import { holderName, placeName, ROLES_PURPOSE } from "../../features/roles/holders.js";
+import { fetchUnitsLeftWithoutLeader, holderName, placeName, ROLES_PURPOSE } from "../../features/roles/holders.js";
 import { stepDown } from "../../features/roles/stepping_down.js";
 import { today } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
@@ -54,12 +54,14 @@ export function openInvitationDialog(holder) {
  * @param {NamedUnit} unit
  * @param {boolean} isOwn
  */
-export function endRole(holder, unit, isOwn) {
+export async function endRole(holder, unit, isOwn) {
+  const [leaderless] = await fetchUnitsLeftWithoutLeader([holder]);
   const params = { name: holderName(holder), role: roleInSentence(holder.role), unit: placeName(unit) };
   return openFormDialog({
     title: t("roles.end_title"),
     submitLabel: t("roles.end_submit"),
-    fields: () => html`<p>${t(isOwn ? "roles.end_own" : "roles.end_about", params)}</p><p>${t("roles.end_keys")}</p>`,
+    fields: () => html`<p>${t(isOwn ? "roles.end_own" : "roles.end_about", params)}</p>
+      ${leaderless ? html`<p><b>${t("roles.end_last_leader", params)}</b></p>` : nothing}<p>${t("roles.end_keys")}</p>`,
     save: async () => {
       const body = { ended_on: today() };
       const ending = post("/membership/roles/{role_id}/end", { path: { role_id: holder.id }, body });

@@ -175,6 +175,8 @@ class Places:
         """Find an existing unit below `top`, or ask the uploader to choose among similar ones."""
         if code := self._find_home(text, top, field):
             return Place(code)
+        if successor := self.names.successor_of(text, top):
+            return self._offer_successor(text, successor, field)
         likely, others = self.names.similar(text, top)
         # The first choice is the default, so a name is skipped unless one unit is likely.
         choices = [likely, *others, SKIP] if likely else [SKIP, *others]
@@ -184,12 +186,19 @@ class Places:
         question = ask(self._answers, Finding(cause, field, subject=text, choices=choices))
         return _chosen_place(question)
 
+    def _offer_successor(self, text: str, successor: str, field: str) -> Place:
+        """Place the rows of a merged unit in the unit that took over, unless told to skip it."""
+        question = Finding("merged_unit", field, subject=text, choices=[successor, SKIP])
+        return _chosen_place(ask(self._answers, question))
+
     def _find_or_plan_association(self, text: str, branch: str) -> Place:
         """Find the branch's association or club with this name, or plan a new association."""
         if ERROR_VALUE.fullmatch(text):
             return UNUSABLE_ASSOCIATION
         if existing := self._find_in_branch(text, branch):
             return Place(existing)
+        if successor := self.names.successor_of(text, branch):
+            return self._offer_successor(text, successor, "association")
         planned = {
             code: self.planned[code]["name"] for code in self._planned_codes_by_branch[branch]
         }

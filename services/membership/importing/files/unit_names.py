@@ -46,6 +46,11 @@ class UnitNames:
     def __init__(self, units: Iterable[Unit], kinds: Collection[str]) -> None:
         self._preferred_kinds = kinds
         self._units = {unit["code"]: unit for unit in units}
+        self._merged = [
+            unit
+            for unit in self._units.values()
+            if unit.get("merged_into") and unit["kind"] in kinds
+        ]
         # The open units by their kind and unaccented stem, such as ("branch", "malmo").
         self._by_stem: dict[tuple[str, str], list[Unit]] = defaultdict(list)
         for unit in self._units.values():
@@ -92,6 +97,18 @@ class UnitNames:
         """Return the names of the open units directly below a branch, by code."""
         units = (unit for unit in self._units.values() if unit["parent"] == branch)
         return {unit["code"]: unit["name"] for unit in units if unit["open"]}
+
+    def successor_of(self, text: str, within: str | None) -> str | None:
+        """Return the open unit in `within` that took over the merged unit which the text names."""
+        successors = set()
+        for unit in self._merged:
+            if text == unit["code"] or _has_same_stem(unit, fold_unit_name(text)):
+                successor = unit
+                while successor.get("merged_into"):
+                    successor = self._units[successor["merged_into"]]
+                if successor["open"] and (within is None or self._is_within(successor, within)):
+                    successors.add(str(successor["code"]))
+        return successors.pop() if len(successors) == 1 else None
 
     def similar(self, text: str, within: str | None) -> tuple[str | None, list[str]]:
         """Return (likeliest code, other candidates) for a misspelt name in the unit `within`.

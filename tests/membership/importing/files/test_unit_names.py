@@ -89,3 +89,22 @@ def test_code_of_a_closed_unit_does_not_reject_the_row_of_its_successor() -> Non
     places.resolve_all(Counter([("1280-old", "")]))
 
     assert [finding.cause for finding in places.of("1280-old", "").findings] == ["unknown_unit"]
+
+
+@pytest.mark.parametrize(
+    ("cells", "successor"),
+    [(("Höör", ""), "1285"), (("Malmö", "Kirseberg"), "1280-centrum")],
+)
+def test_merged_unit_is_read_as_its_successor(cells: tuple[str, str], successor: str) -> None:
+    merges = {"1267": "1285", "1280-k": "1280-old", "1280-old": "1280-centrum"}
+    units = [
+        unit | {"open": False, "merged_into": merges[code]}
+        if (code := str(unit["code"])) in merges
+        else unit
+        for unit in (*UNITS, association("1280-k", "Kirsebergs S-förening"))
+    ]
+    places = Places(units, None, {}, may_create=True)
+
+    places.resolve_all(Counter([cells]))
+
+    assert places.of(*cells).unit == successor

@@ -200,6 +200,7 @@ export default {
   "roles.end": "End",
   "roles.end_about": "{name} stops being {role} in {unit} today, and loses that access within a minute.",
   "roles.end_keys": "Canvass links and calendar addresses that were created in the role stop working too.",
+  "roles.end_last_leader": "This leaves {unit} without a {role.leadership}.",
   "roles.end_own":
     "You stop being {role} in {unit} today, and lose that access within a minute. Only another {role.leadership} can give it back.",
   "roles.end_submit": "End the role",
@@ -265,6 +266,8 @@ export default {
   "reorganise.new_district": "New {district.one}",
   "reorganise.population_hint": "It is needed to divide targets by population.",
   "reorganise.renamed": "The unit is renamed.",
+  "reorganise.roles_above":
+    "Some of the members hold roles in a unit above, which they would leave. End those roles, or move those members, first.",
   "reorganise.search": "Search by name",
 
   "tasks.description_hint":

@@ -200,6 +200,7 @@ export default {
   "roles.end": "Avsluta",
   "roles.end_about": "{name} slutar som {role} i {unit} i dag, och förlorar den behörigheten inom en minut.",
   "roles.end_keys": "Länkar för dörrknackning och kalenderadresser som skapats i uppdraget slutar också att fungera.",
+  "roles.end_last_leader": "Då blir {unit} utan {role.leadership}.",
   "roles.end_own":
     "Du slutar som {role} i {unit} i dag, och förlorar den behörigheten inom en minut. Bara en annan {role.leadership} kan ge dig den igen.",
   "roles.end_submit": "Avsluta uppdraget",
@@ -264,6 +265,8 @@ export default {
   "reorganise.new_district": "Skapa {district.one}",
   "reorganise.population_hint": "Behövs för att fördela mål efter invånare.",
   "reorganise.renamed": "Enheten har bytt namn.",
+  "reorganise.roles_above":
+    "Några av medlemmarna har uppdrag i en enhet ovanför, som de skulle lämna. Avsluta de uppdragen eller flytta de medlemmarna först.",
   "reorganise.search": "Sök på namn",
 
   "tasks.description_hint":

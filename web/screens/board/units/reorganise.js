@@ -91,6 +91,12 @@ function pickOther(title, query, except) {
   });
 }
 
+/** @param {{code: string}} error */
+function formatRefusal({ code }) {
+  if (code === "member_has_roles_in_unit") return t("reorganise.roles_above");
+  return code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined;
+}
+
 /** @param {PlacedUnit} unit */
 async function move({ code, name, ancestors: [parent] }) {
   const target = await pickOther(t("reorganise.move_to", { name }), { kind: "district" }, parent);
@@ -107,6 +113,7 @@ async function move({ code, name, ancestors: [parent] }) {
       await patchUnit(code, { parent: target.code });
       return { successMessage: t("reorganise.moved", names) };
     },
+    formatRefusal,
   );
 }
 
@@ -130,7 +137,7 @@ async function merge({ code, kind, name }, roleUnit) {
       await post("/membership/units/{code}/merge", { path: { code }, body: { into: target.code } });
       return { successMessage: t("reorganise.merged", names), goTo: buildUrl(`/units/${target.code}`) };
     },
-    (error) => (error.code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined),
+    formatRefusal,
   );
 }
 

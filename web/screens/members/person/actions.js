@@ -106,15 +106,16 @@ export function unmerge(id, intoId) {
  * Explains that a current member cannot be erased, and offers to end the membership first.
  *
  * @param {Member} member
+ * @param {Session} session
  */
-async function offerToEndMembership(member) {
+async function offerToEndMembership(member, session) {
   const question = {
     title: t("person.erase"),
     message: t("person.end_first"),
     confirmLabel: t("person.end"),
     isDestructive: false,
   };
-  if (await confirm(question)) await openDepartureForm(member);
+  if (await confirm(question)) await openDepartureForm(member, session);
 }
 
 /** @typedef {{kind: "member" | "prospect", id: string, name: string}} Person */
@@ -163,7 +164,7 @@ export function exportAndEraseActions(person, { scopes }, onErase = () => eraseA
 function currentMemberActions(member, session) {
   const actions = [
     buildAction("move", () => openMoveForm(member, session)),
-    buildAction("end", () => openDepartureForm(member)),
+    buildAction("end", () => openDepartureForm(member, session)),
   ];
   // The other actions concern the person's details, and a record with a code name has none.
   if (member.has_code_name) return actions;
@@ -174,7 +175,7 @@ function currentMemberActions(member, session) {
     buildAction("correct", () => openCorrectionForm(member)),
     buildAction("merge", () => pickDuplicateAndMerge(member)),
     buildAction("pseudonymise", () => pseudonymise(member, session)),
-    ...exportAndEraseActions(person, session, () => offerToEndMembership(member)),
+    ...exportAndEraseActions(person, session, () => offerToEndMembership(member, session)),
   ];
 }
 

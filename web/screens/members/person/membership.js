@@ -4,8 +4,10 @@
 /** @import { Fields, Values } from "../../../ui/fields.js" */
 import { post } from "../../../api/client.js";
 import { PARTY } from "../../../api/session.js";
+import { fetchUnitsLeftWithoutLeader } from "../../../features/roles/holders.js";
 import { earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
+import { isLeader } from "../../../texts/roles.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
@@ -51,11 +53,21 @@ function sourceField(fields, value) {
   return fields.select("source", t("person.source"), choices, { value });
 }
 
-/** @param {Member["held_roles"]} roles */
-function renderEndingRoles(roles) {
+/**
+ * @param {Member["held_roles"]} roles
+ * @param {boolean} isOwn
+ * @param {string[]} leaderless The codes of the units that lose their last leader.
+ */
+function renderEndingRoles(roles, isOwn, leaderless) {
   if (!roles.length) return nothing;
-  const ending = t("person.ending", { list: roles.map(heldRoleName).join(", ") });
-  return renderBanner("warning", `${ending} ${t("person.links_end")}`);
+  const unled = roles.filter(({ role, unit }) => isLeader(role) && leaderless.includes(unit));
+  const sentences = [
+    t("person.ending", { list: roles.map(heldRoleName).join(", ") }),
+    unled.length && t("person.ending_last_leader", { list: unled.map(heldRoleName).join(", ") }),
+    isOwn && t("person.ending_own"),
+    t("person.links_end"),
+  ];
+  return renderBanner("warning", sentences.filter(Boolean).join(" "));
 }
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
@@ -68,6 +80,7 @@ export async function openMoveForm(member, session) {
   const shown = shownMember(member);
   // The move ends the member's roles in all other units.
   const endingRoles = () => currentRoles(shown.person).filter(({ unit }) => !newUnitAndAbove.includes(unit));
+  const leaderless = await fetchUnitsLeftWithoutLeader(endingRoles());
   /** @param {Membership["TransferRequest"]} body */
   const send = (body) => post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
   return openFormDialog({
@@ -75,7 +88,7 @@ export async function openMoveForm(member, session) {
     submitLabel: t("person.move"),
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), shown.person.moved_on ?? earliestDay(member.joined_on))}
-      ${renderEndingRoles(endingRoles())}`,
+      ${renderEndingRoles(endingRoles(), member.id === session.subject, leaderless)}`,
     save: async (values) => {
       const on = values.text("on");
       const moved = await shown.send((revision) => send({ unit: newUnit.code, on, revision }));
@@ -102,9 +115,11 @@ const readDeparture = (values) => ({ left_on: values.text("left_on"), reason: re
 /**
  * The form has no `change`, because the member is mailed the first version.
  * @param {Member} member
+ * @param {Session} session
  */
-export function openDepartureForm(member) {
+export async function openDepartureForm(member, session) {
   const shown = shownMember(member);
+  const leaderless = await fetchUnitsLeftWithoutLeader(currentRoles(member));
   const dayOptions = {
     type: "date",
     value: today(),
@@ -116,7 +131,8 @@ export function openDepartureForm(member) {
     title: t("person.end_of", { name: personName(member) }),
     submitLabel: t("person.end"),
     fields: (fields) => html`${reasonField(fields)} ${fields.input("left_on", t("person.left_on"), dayOptions)}
-      <p>${t("person.end_consequence")}</p>${renderEndingRoles(currentRoles(shown.person))}`,
+      <p>${t("person.end_consequence")}</p>
+      ${renderEndingRoles(currentRoles(shown.person), member.id === session.subject, leaderless)}`,
     save: async (values) => {
       const departure = readDeparture(values);
       const ended = await shown.send((revision) =>

@@ -549,6 +549,9 @@ export default {
   "person.move_to": "Move {name} to {unit}",
   "person.moved_on": "Day of the move",
   "person.ending": "These roles end: {list}.",
+  "person.ending_last_leader": "The unit is left without a {role.leadership} ({list}).",
+  "person.ending_own":
+    "This is your own record. You lose the access that these roles give, and cannot take it back yourself.",
   "person.links_end":
     "Links that the person has made in those roles, such as for door-knocking, stop working for good.",
   "person.moved": "The member has moved to {unit}.",
@@ -585,7 +588,7 @@ export default {
   "person.opt_out": "Record an opt-out",
   "person.opt_out_about": "The member has asked for no mail or no calls.",
   "person.opt_out_what": "What has the member declined?",
-  "person.opt_out_mail": "Mailings, invitations and reminders",
+  "person.opt_out_mail": "Mailings, invitations and reminders by e-mail",
   "person.opt_out_calls": "Calls",
   "person.opt_out_consequence":
     "Only the member can turn these on again, on their own pages. Sign-in codes, confirmations and summonses to meetings are still sent.",

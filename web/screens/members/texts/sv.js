@@ -559,6 +559,9 @@ export default {
   "person.move_to": "Flytta {name} till {unit}",
   "person.moved_on": "Flyttdag",
   "person.ending": "De här uppdragen avslutas: {list}.",
+  "person.ending_last_leader": "Enheten blir utan {role.leadership} ({list}).",
+  "person.ending_own":
+    "Det här är din egen post. Du förlorar behörigheten som uppdragen ger, och kan inte själv ta tillbaka den.",
   "person.links_end":
     "Länkar som personen har skapat i de uppdragen, till exempel för dörrknackning, slutar gälla för gott.",
   "person.moved": "Medlemmen är flyttad till {unit}.",
@@ -595,7 +598,7 @@ export default {
   "person.opt_out": "Notera nej till kontakt",
   "person.opt_out_about": "Medlemmen har bett att slippa mejl eller att bli uppringd.",
   "person.opt_out_what": "Vad har medlemmen tackat nej till?",
-  "person.opt_out_mail": "Utskick, inbjudningar och påminnelser",
+  "person.opt_out_mail": "Utskick, inbjudningar och påminnelser via mejl",
   "person.opt_out_calls": "Att bli uppringd",
   "person.opt_out_consequence":
     "Bara medlemmen kan slå på det igen, på sina egna sidor. Inloggningskoder, bekräftelser och kallelser skickas fortfarande.",

@@ -10,13 +10,14 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import delete, or_, select
+from sqlalchemy import delete, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from services.membership.member_details.member import Member
+from services.membership.member_details.member_history import Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.welcome.mentorships import (
     Mentorship,
@@ -84,11 +85,12 @@ def resume_mentorships(
         former = session.scalar(select(Member).where(pair_condition, Member.status != "member"))
         if former:
             refusals[mentorship.id] = "The other member has left."
-            _end_with_departure(session, mentorship, former)
+            _end_when_first_gone(session, tree, mentorship, former.left_on)
         elif not tree.check_known(mentorship.unit).open:
             refusals[mentorship.id] = "The mentorship's unit has closed."
         elif _is_left_behind(session, tree, mentorship):
             refusals[mentorship.id] = "The mentor or the mentee has moved to another unit."
+            _end_when_first_gone(session, tree, mentorship)
         elif has_other_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."
         else:
@@ -97,12 +99,24 @@ def resume_mentorships(
     return refusals
 
 
-def _end_with_departure(session: Session, mentorship: Mentorship, former: Member) -> None:
-    """Let the mentorship end when the other member left, so that undoing that reopens it."""
-    if former.left_on is None or has_other_mentor(session, mentorship):
+def _end_when_first_gone(
+    session: Session, tree: Tree, mentorship: Mentorship, left_on: date | None = None
+) -> None:
+    """Let the mentorship end when the other member left or moved, so that its undo reopens it."""
+    days = [left_on] if left_on else []
+    if _is_left_behind(session, tree, mentorship):
+        units = tree.subtree(mentorship.unit)
+        latest_move_out = select(func.max(Transfer.on)).where(
+            Transfer.member_id.in_((mentorship.mentor_id, mentorship.mentee_id)),
+            Transfer.from_unit.in_(units),
+            Transfer.to_unit.not_in(units),
+        )
+        if moved_on := session.scalar(latest_move_out):
+            days.append(moved_on)
+    if not days or has_other_mentor(session, mentorship):
         return
-    mentorship.departure_or_merge_on = former.left_on
-    ended_on = max(former.left_on, mentorship.started_on)
+    mentorship.departure_or_merge_on = min(days)
+    ended_on = max(min(days), mentorship.started_on)
     if ended_on != mentorship.ended_on:
         correct_mentorship_end(session, mentorship, ended_on)
 

@@ -15,7 +15,7 @@ from services.membership.roles.schemas import RoleRequest
 from services.membership.welcome.mentorship_upkeep import lock_open_mentorships
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
-from tests.membership.factories.changes import Changes
+from tests.membership.factories.changes import LATER, Changes
 from tests.membership.factories.held_roles import (
     STARTED,
     create_mentorship,
@@ -125,7 +125,7 @@ def test_merge_into_another_unit_ends_a_mentorship_until_it_is_undone(
     assert count_mentorships(database, mentee) == 1
 
 
-def test_voided_departure_reopens_no_mentorship_with_somebody_who_has_moved(
+def test_voided_departure_reopens_no_mentorship_until_the_mentor_moves_back(
     database: Database, vault: Vault
 ) -> None:
     do = Changes(database, vault)
@@ -135,8 +135,10 @@ def test_voided_departure_reopens_no_mentorship_with_somebody_who_has_moved(
     do.transfer(mentor)
 
     do.void_departure(mentee)
-
     assert count_mentorships(database, mentee) == 0
+
+    transfer(database, mentor, "1280", LATER)
+    assert count_mentorships(database, mentee) == 1
 
 
 def test_backdated_departure_cannot_end_role_before_start_date(

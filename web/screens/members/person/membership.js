@@ -7,7 +7,6 @@ import { PARTY } from "../../../api/session.js";
 import { fetchUnitsLeftWithoutLeader } from "../../../features/roles/holders.js";
 import { earliestDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
-import { isLeader } from "../../../texts/roles.js";
 import { openFormDialog } from "../../../ui/form.js";
 import { html, nothing } from "../../../ui/html.js";
 import { button } from "../../../ui/layout.js";
@@ -60,10 +59,9 @@ function sourceField(fields, value) {
  */
 function renderEndingRoles(roles, isOwn, leaderless) {
   if (!roles.length) return nothing;
-  const unled = roles.filter(({ role, unit }) => isLeader(role) && leaderless.includes(unit));
   const sentences = [
     t("person.ending", { list: roles.map(heldRoleName).join(", ") }),
-    unled.length && t("person.ending_last_leader", { list: unled.map(heldRoleName).join(", ") }),
+    leaderless.length && t("person.ending_last_leader"),
     isOwn && t("person.ending_own"),
     t("person.links_end"),
   ];

@@ -549,7 +549,7 @@ export default {
   "person.move_to": "Move {name} to {unit}",
   "person.moved_on": "Day of the move",
   "person.ending": "These roles end: {list}.",
-  "person.ending_last_leader": "The unit is left without a {role.leadership} ({list}).",
+  "person.ending_last_leader": "The unit is left without a {role.leadership}.",
   "person.ending_own":
     "This is your own record. You lose the access that these roles give, and cannot take it back yourself.",
   "person.links_end":

@@ -559,7 +559,7 @@ export default {
   "person.move_to": "Flytta {name} till {unit}",
   "person.moved_on": "Flyttdag",
   "person.ending": "De här uppdragen avslutas: {list}.",
-  "person.ending_last_leader": "Enheten blir utan {role.leadership} ({list}).",
+  "person.ending_last_leader": "Enheten blir utan {role.leadership}.",
   "person.ending_own":
     "Det här är din egen post. Du förlorar behörigheten som uppdragen ger, och kan inte själv ta tillbaka den.",
   "person.links_end":

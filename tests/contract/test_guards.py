@@ -86,6 +86,8 @@ EXCEPTIONS: dict[Guards, str] = {
         "count_audience preview_mail_template preview_text search_fees search_member_lists "
         "preview_clear_up search_member_numbers "
         "search_members search_names search_people_to_call send_test_event send_test_mailing "
+        # This only brings a delivery's next attempt forward, and the webhook keeps its attempts.
+        "retry_webhook "
         # An uploaded file lasts an hour. What is imported from it is recorded.
         "create_upload read_uploaded_table upload_file_part "
         # New reports of conversations and doors, and the monitor's periodic report.

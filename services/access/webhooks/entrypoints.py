@@ -81,7 +81,14 @@ class WebhookEntrypoints(AccessBase):
         """
         return use_cases.describe_state(session, self._get_own(session, connection))
 
-    @http("POST", "/webhooks/<connection>/retry", "access:webhook", in_stable_api=True)
+    @http(
+        "POST",
+        "/webhooks/<connection>/retry",
+        "access:webhook",
+        in_stable_api=True,
+        needs_recent_passkey=False,
+        change_log_retention=None,
+    )
     def retry_webhook(
         self, session: Session, connection: str, body: EmptyRequest
     ) -> schemas.WebhookState:

@@ -127,6 +127,7 @@ clean: ## remove .venv, var and caches
 # Lists the targets in the order of this file, under its `##@` headings.
 help:
 	@awk -F ':.*## ' '/^##@ / { printf "%s%s:\n", gap, substr($$0, 5); gap = "\n" } /^[a-z-]+:.*## / { printf "  %-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@printf '\nBefore a merge:\n  %-17s%s\n' .ci/run "run the checks and tests that every change must pass; needs root and Docker"
 
 # The steps of check.
 $(CHECKS): setup

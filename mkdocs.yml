@@ -105,6 +105,7 @@ nav:
           - compatibility.md
       - Explanation:
           - security.md
+          - performance.md
   - Integrators:
       - Tutorial:
           - tutorial.md
@@ -119,29 +120,10 @@ nav:
       - Reference:
           - integrating.md
           - events.md
-  - Contributors:
-      - Tutorial:
-          - contributing/walk-through.md
-      - How-to guides:
-          - contributing/tests.md
-          - contributing/add-a-route.md
-          - contributing/add-an-event.md
-          - contributing/add-an-internal-call.md
-          - contributing/add-a-screen.md
-          - contributing/add-a-message.md
-          - contributing/add-a-member-field.md
-          - contributing/add-a-service.md
-          - contributing/nameko.md
-          - contributing/write-a-migration.md
-          - contributing/record-a-format.md
-          - contributing/make-a-release.md
-      - Reference:
-          - style.md
-      - Explanation:
-          - architecture.md
-          - performance.md
+# The contributors' pages are built too. The start page links to their own index.
+not_in_nav: /contributing/
 validation:
-  nav: {omitted_files: ignore}
+  nav: {omitted_files: warn}
   links: {anchors: warn}
 plugins: [search]
 hooks: [scripts/site.py]

@@ -209,7 +209,7 @@ def rows(results: Results) -> Iterator[Row]:
 
 
 def _only_reported(row: Row) -> Row:
-    """docs/performance.md explains why a flood of conversations misses two targets on two cores."""
+    """docs/contributing/benchmarks.md says why a flood of conversations misses two targets."""
     return Row(row.label, row.result + ("" if row.is_met else ": **below the target of 99 %**"))
 
 

@@ -11,7 +11,7 @@ import click
 
 from infra.core.errors import ConfigError
 
-# eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
+# eventlet is in maintenance mode. docs/contributing/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 # dnspython supports DSA, which Samtal does not use, and which cryptography 51 warns about.
 warnings.filterwarnings("ignore", message="DSA is deprecated", module=r"dns\.")

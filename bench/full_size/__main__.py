@@ -1,7 +1,7 @@
 """Times every read and every long job, with a number of members and with a tenth of it.
 
 Results are saved in build/full-size after each part, and added to those of the same machine, commit
-and size. docs/performance.md is updated once every part has run at full size.
+and size. docs/contributing/full-size-benchmark.md is updated once all parts have run at full size.
 """
 
 import argparse
@@ -57,7 +57,7 @@ class Run:
     def __init__(self, members: int) -> None:
         conditions = describe_conditions()
         self.members = members
-        self.started_at = clock.rfc3339(clock.now())
+
         self.file = PROJECT / f"build/full-size/{conditions['commit']}-{members}.json"
         self.results: Results = {"conditions": conditions, "members": members, "parts": {}}
         self.load()
@@ -85,7 +85,7 @@ class Run:
 
     def measure_part(self, name: str, installation: Installation) -> Results:
         """Run a part. If it fails, keep the error and the jobs that it has finished."""
-        installation.results = {"run": self.started_at, "load_before": round(os.getloadavg()[0], 2)}
+        installation.results = {"load_before": round(os.getloadavg()[0], 2)}
         start = time.monotonic()
         try:
             PARTS[name](installation)

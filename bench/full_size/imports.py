@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
-from bench.full_size.installation import EARLIER_COMMIT, Installation, poll
+from bench.full_size.installation import Installation, poll
 from bench.full_size.meter import measure_job
 from bench.full_size.people import as_csv, as_workbook, fee_table, register_table
 from tests.support.uploads import BUSY, Uploader
@@ -11,8 +11,6 @@ from tests.support.uploads import BUSY, Uploader
 IMPORT = "importing the register from CSV"
 FEE_FILE = "a fee file for everybody"
 PLAIN_SCRIPT = "a plain script that encrypts and loads the same CSV"
-EARLIER_IMPORT = f"{IMPORT}, at commit `{EARLIER_COMMIT}`"
-EARLIER_FEE_FILE = f"{FEE_FILE}, at commit `{EARLIER_COMMIT}`"
 
 
 @dataclass
@@ -45,16 +43,11 @@ def measure(installation: Installation) -> None:
     measure_plain_script(installation, register)
     measure_file(installation, IMPORT, register, "created")
     measure_file(installation, "importing the same file again", register, "unchanged")
-    measure_fee_file(installation, FEE_FILE)
+    fees = as_csv(fee_table(numbers))
+    measure_file(installation, FEE_FILE, fees, "changed", is_fees_only=True)
     workbook = as_workbook(register_table(range(len(numbers), 2 * len(numbers))))
     label = "importing as many new members from xlsx"
     measure_file(installation, label, workbook, "created", name="medlemmar.xlsx")
-
-
-def measure_earlier_commit(installation: Installation) -> None:
-    register = as_csv(register_table(range(installation.members)))
-    measure_file(installation, EARLIER_IMPORT, register, "created")
-    measure_fee_file(installation, EARLIER_FEE_FILE)
 
 
 def measure_plain_script(installation: Installation, register: bytes) -> None:
@@ -66,11 +59,6 @@ def measure_plain_script(installation: Installation, register: bytes) -> None:
     # The services take no part in this job, so their idle polling must not count.
     for service in installation.system.services:
         del meter.processor_seconds[service]
-
-
-def measure_fee_file(installation: Installation, label: str) -> None:
-    content = as_csv(fee_table(range(installation.members)))
-    measure_file(installation, label, content, "changed", is_fees_only=True)
 
 
 def measure_file(

@@ -1,6 +1,5 @@
 """Starts an installation, and gives the parts its API, its tables and its background jobs."""
 
-import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -18,9 +17,6 @@ from tests.servers.smtp import SmtpServer
 from tests.support.declared_jobs import find_timers
 from tests.support.job_control import RARE_JOB_SECONDS
 from tests.support.process import PROJECT, session
-
-EARLIER_COMMIT = "69dc624eb"
-"""The commit against which the import's processor time is compared."""
 
 JOB_TIMEOUT_SECONDS = 2 * 3600
 PURPOSE = {"X-Purpose": "benchmark"}
@@ -104,29 +100,21 @@ def poll(condition: Callable[[], Any]) -> Any:
 
 @contextmanager
 def start_installation(
-    home: Path, members: int, module: str = "samtal", code: Path = PROJECT, data: Path | None = None
+    home: Path, members: int, module: str = "samtal", data: Path | None = None
 ) -> Iterator[Installation]:
     """Start all services and a local mail relay. By default, there are units but no members.
 
-    `start_system` explains `module`, `code` and `data`.
+    `start_system` explains `module` and `data`.
     """
     with SmtpServer(home / "relay", free_ports(1)[0]) as relay:
-        settings = relay.env | {"PYTHONPATH": str(code), "SAMTAL_WEBHOOK_NETWORKS": "127.0.0.1/32"}
+        settings = relay.env | {
+            "PYTHONPATH": str(PROJECT),
+            "SAMTAL_WEBHOOK_NETWORKS": "127.0.0.1/32",
+        }
         for service, port in zip(SERVICES, free_ports(len(SERVICES)), strict=True):
             settings[jobs_port_variable(service)] = str(port)
         broker = rabbitmq_with_management  # A restore needs the management API.
         with start_system(
-            home, SERVICES, settings, module, code=code, data=data, start_broker=broker
+            home, SERVICES, settings, module, data=data, start_broker=broker
         ) as system:
             yield Installation(system, members, relay)
-
-
-@contextmanager
-def start_earlier_commit(home: Path, members: int) -> Iterator[Installation]:
-    """Start an empty installation of EARLIER_COMMIT, with today's Python packages."""
-    code = home / "code"
-    code.mkdir()
-    archive = subprocess.check_output(["git", "archive", EARLIER_COMMIT], cwd=PROJECT)
-    subprocess.run(["tar", "--extract", "--directory", code], input=archive, check=True)
-    with start_installation(home, members, code=code) as installation:
-        yield installation

@@ -5,14 +5,13 @@ from contextlib import AbstractContextManager
 from pathlib import Path
 
 from bench.full_size import commands, exports, imports, jobs, oversized, party, reads, webhooks
-from bench.full_size.installation import Installation, start_earlier_commit, start_installation
+from bench.full_size.installation import Installation, start_installation
 
 Start = Callable[[Path, int], AbstractContextManager[Installation]]
 Part = Callable[[Installation], None]
 
 PARTS_BY_START: dict[Start, dict[str, Part]] = {
     start_installation: {"oversized": oversized.measure, "import": imports.measure},
-    start_earlier_commit: {"earlier-import": imports.measure_earlier_commit},
     # The order matters. `erasure` changes dates without events, so `verify` must precede it.
     # `merge` closes the largest branch, and the last two parts leave the services stopped.
     party.start_party: {

@@ -1,4 +1,4 @@
-"""Loads event data several times faster than a marshmallow schema (see docs/performance.md).
+"""Loads event data several times faster than a marshmallow schema.
 
 The same unit codes, dates and enum values occur in many events, so each field caches its results.
 """

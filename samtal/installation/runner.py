@@ -6,7 +6,7 @@ that hosts services, and before anything else.
 
 import warnings
 
-# eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
+# eventlet is in maintenance mode. docs/contributing/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 
 import eventlet  # noqa: E402

@@ -2,5 +2,5 @@
 
 import warnings
 
-# The generators import the services, and so eventlet. docs/decisions/0001 explains why we keep it.
+# The generators import the services, and so eventlet. Decision 0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")

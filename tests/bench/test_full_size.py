@@ -8,7 +8,7 @@ from bench.results import Results
 
 
 def new_results(members: int = report.FULL_SIZE) -> Results:
-    parts = {name: {size: {"run": "first"} for size in report.SIZES} for name in PARTS}
+    parts = {name: {size: {"load_before": 0} for size in report.SIZES} for name in PARTS}
     conditions = {"commit": "abc", "machine": "Linux", "python": "CPython"}
     return {"conditions": conditions, "date": "2026-01-01", "members": members, "parts": parts}
 
@@ -58,14 +58,19 @@ def test_job_is_shown_with_its_growth_and_its_longest_write() -> None:
     ]
 
 
-@pytest.mark.parametrize(("run", "is_compared"), [("first", True), ("second", False)])
-def test_import_is_compared_only_within_one_run(run: str, is_compared: bool) -> None:
+def test_import_is_compared_with_the_plain_script() -> None:
     results = new_results()
-    results["parts"]["import"]["full"]["jobs"] = {imports.IMPORT: new_job(10)}
-    earlier = {"run": run, "jobs": {imports.EARLIER_IMPORT: new_job(20)}}
-    results["parts"]["earlier-import"]["full"] = earlier
-    sentence = "The import takes 0.50 × the processor time of the earlier commit"
-    assert (sentence in report.render(results)) is is_compared
+    jobs = {imports.IMPORT: new_job(20), imports.PLAIN_SCRIPT: new_job(10)}
+    results["parts"]["import"]["full"]["jobs"] = jobs
+    sentence = "The import takes 2.00 × the processor time of the plain script"
+    assert sentence in report.render(results)
+
+
+@pytest.mark.parametrize(("min_seconds", "is_shown"), [(50, True), (51, False)])
+def test_short_job_can_be_left_out(min_seconds: int, is_shown: bool) -> None:
+    results = new_results()
+    results["parts"]["merge"]["full"]["jobs"] = {"merging": new_job(10)}
+    assert ("| merging |" in report.render(results, min_seconds)) is is_shown
 
 
 def test_ten_slowest_reads_have_their_slowest_reader_and_leave_out_files() -> None:

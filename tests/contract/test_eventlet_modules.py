@@ -4,7 +4,7 @@ import re
 
 from tests.support.process import PROJECT
 
-DECISION = PROJECT / "docs/decisions/0001-nameko-hosts-the-services.md"
+DECISION = PROJECT / "docs/contributing/decisions/0001-nameko-hosts-the-services.md"
 LIBRARY = r"(eventlet|greenlet|nameko)\b"
 LIBRARY_IMPORT = re.compile(rf"^ *(import {LIBRARY}|from {LIBRARY}[\w.]* import )", re.MULTILINE)
 

@@ -18,6 +18,7 @@ from samtal.main import cli
 from tests.support.process import PROJECT
 
 SCRIPT = PROJECT / "scripts" / "check-documents"
+ARCHITECTURE = "docs/contributing/architecture.md"
 CONFIGURE = "docs/operating/configure.md"
 
 # Each entry is (file, original text, replacement, expected error message).
@@ -38,8 +39,8 @@ MISTAKES = [
         '"SAMTAL_NAME"',
         "the variable SAMTAL_NAME is missing",
     ),
-    ("docs/architecture.md", "infra/events/relay.py", "infra/really.py", "no infra/really.py"),
-    ("docs/architecture.md", "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
+    (ARCHITECTURE, "infra/events/relay.py", "infra/really.py", "no infra/really.py"),
+    (ARCHITECTURE, "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
     ("docs/subscribing.md", "import sqlite3", "import sqlite", "the listing is not"),
 ]
 

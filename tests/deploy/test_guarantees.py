@@ -1,4 +1,4 @@
-"""Required CI runs the test that docs/architecture.md names for each guarantee."""
+"""Required CI runs the test that docs/contributing/architecture.md names for each guarantee."""
 
 import re
 from importlib import import_module
@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.process import PROJECT
 
-PAGE = (PROJECT / "docs/architecture.md").read_text("utf-8")
+PAGE = (PROJECT / "docs/contributing/architecture.md").read_text("utf-8")
 
 
 @pytest.mark.parametrize(("file", "name"), re.findall(r"`(tests/\S+)\.py::(test_\w+)`", PAGE))

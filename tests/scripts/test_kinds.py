@@ -130,3 +130,7 @@ def test_hosted_workflow_runs_every_test_in_exactly_one_job(tmp_path: Path) -> N
 def test_make_help_begins_with_the_everyday_targets() -> None:
     first_group = make("help").split("\n\n")[0]
     assert re.findall(r"^  (\S+)", first_group, re.MULTILINE) == ["run", "test", "check", "format"]
+
+
+def test_make_help_names_the_command_that_decides_a_merge() -> None:
+    assert "  .ci/run " in make("help")

@@ -2,7 +2,7 @@
 
 Services copy each other's data from events, so a request can name a member whose event has not
 arrived yet. The service therefore handles its pending events and tries again before it refuses the
-request. See docs/decisions/0030-refusals-wait-for-events.md.
+request. See docs/contributing/decisions/0030-refusals-wait-for-events.md.
 
 Only a refusal that `recheck_after_pending_events` has marked leads to a wait. Its `owner` is the
 service whose data was copied, and is None for any other refusal.

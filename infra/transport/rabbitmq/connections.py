@@ -1,7 +1,7 @@
 """Connects to the nodes of a RabbitMQ cluster, with time limits.
 
 Publishing and RPC use kombu and py-amqp, the library below it. Consuming events uses pika, which is
-faster (see docs/architecture.md). `Nodes` chooses the node for both.
+faster (see docs/contributing/architecture.md). `Nodes` chooses the node for both.
 """
 
 from collections.abc import Callable

@@ -5,13 +5,19 @@ import { post } from "../../api/client.js";
 import { forgetSession } from "../../api/session.js";
 import { exportOwnData } from "../../features/members/rights.js";
 import { publicPaths } from "../../texts/programme.js";
+import { isLeader } from "../../texts/roles.js";
 import { button, card, itemList } from "../../ui/layout.js";
 import { confirmAndMutate } from "../../ui/mutation.js";
 import { t } from "./texts/index.js";
 
 /** @param {Session} session */
 function leaveParty({ roles }) {
-  const message = `${t("me.leave_consequence")} ${roles.length ? t("me.leave_roles") : ""}`;
+  const sentences = [
+    t("me.leave_consequence"),
+    roles.length && t("me.leave_roles"),
+    roles.some(({ role }) => isLeader(role)) && t("me.leave_leader"),
+  ];
+  const message = sentences.filter(Boolean).join(" ");
   const leave = async () => {
     await post("/membership/me/leave", { body: {} });
     // The membership has ended, and with it every session, whether or not access answers.

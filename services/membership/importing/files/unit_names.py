@@ -70,7 +70,8 @@ class UnitNames:
             advice = f"Did you mean {_describe(alike)}?" if alike else "Check the list of units."
             raise ValueError(f"No unit has this code or name. {advice}")
         inside = [unit for unit in units if within is None or self._is_within(unit, within)]
-        if not inside and not any(unit["open"] for unit in units):
+        is_merged = all(unit.get("merged_into") for unit in units)
+        if is_merged or not (inside or any(unit["open"] for unit in units)):
             # OtherUnit would reject the row, but the closed unit's members may now be in `within`.
             raise ValueError(f"{_describe(units)} has closed. Use the unit that took over.")
         if not inside:

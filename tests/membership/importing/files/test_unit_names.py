@@ -93,7 +93,12 @@ def test_code_of_a_closed_unit_does_not_reject_the_row_of_its_successor() -> Non
 
 @pytest.mark.parametrize(
     ("cells", "successor"),
-    [(("Höör", ""), "1285"), (("Malmö", "Kirseberg"), "1280-centrum")],
+    [
+        (("Höör", ""), "1285"),
+        (("1267", ""), "1285"),
+        (("Malmö", "1280-k"), "1280-centrum"),
+        (("Malmö", "Kirseberg"), "1280-centrum"),
+    ],
 )
 def test_merged_unit_is_read_as_its_successor(cells: tuple[str, str], successor: str) -> None:
     merges = {"1267": "1285", "1280-k": "1280-old", "1280-old": "1280-centrum"}

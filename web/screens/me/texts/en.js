@@ -195,6 +195,7 @@ export default {
     "Your membership ends today, and we confirm that by e-mail. You lose your seats at courses and activities, and can no longer sign in. Download your data first if you want it. Your {branch.one} can erase what is stored about you.",
   "me.leave_heading": "End your membership",
   "me.leave_last_chair": "You are {party.the}'s only {role.leadership}. Appoint another one first.",
+  "me.leave_leader": "A unit where you are the only {role.leadership} is left without one, so appoint another first.",
   "me.leave_roles": "Your roles end too.",
   "me.leave_title": "Do you want to leave {party.the}?",
   "me.left": "You have left {party.the}. Thank you, and you are always welcome back.",

@@ -192,6 +192,7 @@ export default {
     "Medlemskapet upphör i dag, och vi bekräftar det med ett mejl. Du förlorar dina platser på kurser och möten, och kan inte längre logga in. Hämta ditt registerutdrag först om du vill ha det. {Branch.the} kan radera det som finns sparat om dig.",
   "me.leave_heading": "Avsluta medlemskapet",
   "me.leave_last_chair": "Du är {party.the}s enda {role.leadership}. Utse en till först.",
+  "me.leave_leader": "En enhet där du är ensam {role.leadership} blir utan, så utse en till först.",
   "me.leave_roles": "Dina uppdrag upphör också.",
   "me.leave_title": "Vill du gå ur {party.the}?",
   "me.left": "Du har gått ur {party.the}. Tack för den här tiden, och välkommen tillbaka.",

@@ -86,6 +86,7 @@ export async function openMoveForm(member, session) {
     submitLabel: t("person.move"),
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), shown.person.moved_on ?? earliestDay(member.joined_on))}
+      <p>${t("person.move_mentorships")}</p>
       ${renderEndingRoles(endingRoles(), member.id === session.subject, leaderless)}`,
     save: async (values) => {
       const on = values.text("on");

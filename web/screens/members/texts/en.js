@@ -547,6 +547,7 @@ export default {
   "person.home": "Search for {branch.a} or local unit",
   "person.home_none": "Nothing matches in {unit}.",
   "person.move_to": "Move {name} to {unit}",
+  "person.move_mentorships": "If the member is a mentor or has one in a unit that they leave, that mentorship ends.",
   "person.moved_on": "Day of the move",
   "person.ending": "These roles end: {list}.",
   "person.ending_last_leader": "The unit is left without a {role.leadership}.",

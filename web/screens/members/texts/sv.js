@@ -557,6 +557,7 @@ export default {
   "person.home": "Sök {branch.one} eller lokal enhet",
   "person.home_none": "Inget passar i {unit}.",
   "person.move_to": "Flytta {name} till {unit}",
+  "person.move_mentorships": "Om medlemmen är mentor eller har en mentor i en enhet som lämnas avslutas mentorskapet.",
   "person.moved_on": "Flyttdag",
   "person.ending": "De här uppdragen avslutas: {list}.",
   "person.ending_last_leader": "Enheten blir utan {role.leadership}.",

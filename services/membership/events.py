@@ -29,6 +29,7 @@ class MailRequested(MailRequest, MembershipEvent, subject="mail/{kind}"):
         "new_mentee",
         "payment_changed",
         "petition_outcome",
+        "prospect_to_check",
         "signature_code",
         "signup_limit",
         "subscription",

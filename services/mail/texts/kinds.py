@@ -443,6 +443,14 @@ LIST_EXPORTED = PlainKind(
     is_security=True,
     must_arrive=True,
 )
+PROSPECT_TO_CHECK = PlainKind(
+    name="prospect_to_check",
+    priority=TIMELY,
+    requested_by="membership",
+    is_outdated=never,
+    read=plain_mail.read_prospect_to_check,
+    is_security=True,
+)
 PAYMENT_CHANGED = PlainKind(
     name="payment_changed",
     priority=URGENT,

@@ -23,6 +23,13 @@ def read_large_read(reader: ContentReader, message: Message, recipient: Recipien
     return read_notice(reader, message, recipient).with_values(day=day)
 
 
+def read_prospect_to_check(
+    reader: ContentReader, message: Message, recipient: Recipient
+) -> Content:
+    link = f"{reader.site}/members/{message.about_id}"
+    return read_notice(reader, message, recipient).with_values(link=link)
+
+
 def read_connection(reader: ContentReader, message: Message, recipient: Recipient) -> Content:
     name = not_none(message.connection_name)
     return read_notice(reader, message, recipient).with_values(connection=name)

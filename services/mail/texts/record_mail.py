@@ -134,6 +134,7 @@ def read_membership_change(reader: ContentReader, message: Message, mail: Record
         "when": reader.phrases.format_instant(not_none(mail.changed_at)),
         "day": reader.phrases.format_day(mail.left_on) if mail.left_on else "",
         "contacts": not_none(mail.contacts),
+        "meet_link": reader.site + ADDRESSES["meet"],
         "join_link": reader.site + ADDRESSES["join"],
     }
     # The template has a flag for each kind of change, and one of them is true.

@@ -36,8 +36,14 @@ def has_authority(
 
 def nearest_chairs(session: Session, tree: Tree, unit: str) -> tuple[str, list[UUID]]:
     """Return the nearest unit that has chairs, from `unit` upwards, and those chairs."""
-    chairs = _chairs(session, tree.path(unit))
-    return next(((code, sorted(ids)) for code, ids in chairs.items() if ids), (ROOT, []))
+    return nearest_holders(session, tree, unit, LEADERS)
+
+
+def nearest_holders(
+    session: Session, tree: Tree, unit: str, roles: Collection[str]
+) -> tuple[str, list[UUID]]:
+    holders = _holders(session, tree.path(unit), roles)
+    return next(((code, sorted(ids)) for code, ids in holders.items() if ids), (ROOT, []))
 
 
 def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> None:
@@ -65,7 +71,7 @@ def find_overseers(
     """
     held = select(HeldRole.unit).where(HELD_CONDITION, HeldRole.member_id == reader_id)
     unit = _unit_above_all(tree, [*used_units, *session.scalars(held)])
-    return unit, _chairs_to_notify(_chairs(session, tree.path(unit)), reader_id)
+    return unit, _chairs_to_notify(_holders(session, tree.path(unit), LEADERS), reader_id)
 
 
 def _unit_above_all(tree: Tree, units: Collection[str]) -> str:
@@ -77,14 +83,16 @@ def _unit_above_all(tree: Tree, units: Collection[str]) -> str:
     )
 
 
-def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:
-    chairs: dict[str, set[UUID]] = {unit: set() for unit in units}
+def _holders(
+    session: Session, units: Collection[str], roles: Collection[str]
+) -> dict[str, set[UUID]]:
+    holders: dict[str, set[UUID]] = {unit: set() for unit in units}
     query = select(HeldRole.unit, HeldRole.member_id).where(
-        HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None), HeldRole.unit.in_(units)
+        HeldRole.role.in_(roles), HeldRole.ended_on.is_(None), HeldRole.unit.in_(units)
     )
     for unit, member_id in session.execute(query):
-        chairs[unit].add(member_id)
-    return chairs
+        holders[unit].add(member_id)
+    return holders
 
 
 def _chairs_to_notify(chairs: Mapping[str, set[UUID]], reader_id: UUID | None) -> list[UUID]:

@@ -40,6 +40,7 @@ from services.membership.member_details.permissions import OptionalPurpose, Requ
 from services.membership.member_details.queries import list_in_union
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
+from services.membership.register.expelled_prospects import report_if_expelled
 
 REGISTERING = "Registering a prospect"
 """The purpose that the access log shows, since the route asks the caller for none."""
@@ -81,6 +82,7 @@ class ProspectEntrypoints(EntrypointsBase):
             revealed_ids.append(prospect.id)
         who = self.caller.subject
         log_access(session, who=who, members=revealed_ids, purpose=REGISTERING, what="duplicate")
+        report_if_expelled(session, tree, vault, prospect)
         return created
 
     @http("GET", "/prospects", "membership:read", in_stable_api=True)
@@ -145,8 +147,9 @@ class ProspectEntrypoints(EntrypointsBase):
             log(members=[prospect.id], what="patch")
         if provided_fields(body).keys() & {"name", "email", "phone"}:
             # As in `register_prospect`, the caller can now tell whether a member has these details.
-            revealed_ids = find_same_members(session, self.unit_tree(session), prospect)
-            log(members=revealed_ids, what="duplicate")
+            tree = self.unit_tree(session)
+            log(members=find_same_members(session, tree, prospect), what="duplicate")
+            report_if_expelled(session, tree, vault, prospect)
         revision = corrections.prospect_revision(prospect)
         return from_attributes(
             schemas.ChangedProspect,

@@ -22,10 +22,12 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.departures import DepartureRequest, end_membership
+from services.membership.register.expelled_prospects import report_if_expelled
 from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
-from tests.membership.factories.members import join_request, unit_request
+from tests.membership.factories.members import join_request, published_events, unit_request
 from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
+from tests.membership.factories.uploads import appoint
 from tests.membership.joining.applicants import leave, register, show_interest
 from tests.support.typed_requests import request_of
 
@@ -123,6 +125,26 @@ def test_former_member_who_asks_after_leaving_is_called_as_such(
     with database.read_only() as session:
         marked = select(Prospect.id).where(former_member_condition())
         assert session.scalars(marked).all() == [prospect.id]
+
+
+@pytest.mark.parametrize(("reason", "mails"), [("exclusion", 1), ("own_request", 0)])
+def test_registrar_is_told_once_of_an_expelled_prospect(
+    database: Database, vault: Vault, reason: str, mails: int
+) -> None:
+    registrar, _ = appoint(database, vault, "registrar")
+    appoint(database, vault, "welcome_officer")
+    member = former(database, vault, "phone_index", "0701234567", reason)
+    prospect = create_prospect(database, vault, name=NAME)
+
+    for _attempt in range(2):
+        with database.transaction() as session:
+            report_if_expelled(session, load_tree(session), vault, prospect)
+
+    events = [data for _, data in published_events(database)]
+    told = [
+        (it["to_ids"], it["about_id"]) for it in events if it.get("kind") == "prospect_to_check"
+    ]
+    assert told == [([registrar.subject], str(member.id))] * mails
 
 
 def test_public_form_does_not_reveal_a_former_member(session: Session, vault: Vault) -> None:

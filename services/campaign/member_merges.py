@@ -88,10 +88,15 @@ def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
     upsert_all(session, MergeOrErasure, rows, overwrite=["into_id"])
 
 
+def lock_and_resolve(session: Session, person_id: UUID) -> UUID | None:
+    """Block merges and erasures until the commit, and return the current id, or None if erased."""
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    return resolve_member_ids(session, [person_id])[person_id]
+
+
 def lock_and_check_erased(session: Session, member_id: UUID) -> bool:
     """Block erasures until the commit, and return whether this member or prospect was erased."""
-    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
-    return resolve_member_ids(session, [member_id])[member_id] is None
+    return lock_and_resolve(session, member_id) is None
 
 
 def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:

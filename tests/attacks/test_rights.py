@@ -59,6 +59,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/panel/answers/lookup",
     "/interest",
     "/interest/confirm",
+    "/interest/confirm-signup",
     "/interest/invited",
     "/interest/withdraw",
     "/guest-signups/lookup",

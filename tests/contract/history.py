@@ -22,7 +22,7 @@ MEMBERS = [UUID(int=0xA00 + number) for number in range(15)]
     MOVER, RETURNER, REINSTATED, ERASED, ERASED_TWIN, FIRST, SECOND, THIRD,
     UNMERGED, NAMESAKE, NAMESAKES_TWIN, WRONG_WAY, RIGHT_WAY, SPARED, RECRUIT,
 ) = MEMBERS  # fmt: skip
-JOINING, LINKED, WITHDRAWN, FORGOTTEN = (UUID(int=0xB00 + number) for number in range(4))
+JOINING, LINKED, WITHDRAWN, FORGOTTEN, PROVEN = (UUID(int=0xB00 + number) for number in range(5))
 ACTIVITY = UUID(int=0xC00)
 COURSE_SESSION = UUID(int=0xC01)
 
@@ -219,7 +219,7 @@ def _notices(history: History) -> None:
 
 
 def _prospects(history: History) -> None:
-    for prospect_id in (JOINING, LINKED, WITHDRAWN, FORGOTTEN):
+    for prospect_id in (JOINING, LINKED, WITHDRAWN, FORGOTTEN, PROVEN):
         signup = {"activity_id": ACTIVITY, "signup_id": history.new_id()}
         history.add("prospect_registered", prospect_id=prospect_id)
         history.add("prospect_signed_up", prospect_id=prospect_id, **signup)
@@ -229,6 +229,7 @@ def _prospects(history: History) -> None:
     history.add("prospect_linked", prospect_id=LINKED, member_id=FIRST)
     history.add("prospect_linked", prospect_id=FORGOTTEN, member_id=ERASED)
     history.add("prospect_withdrawn", prospect_id=WITHDRAWN)
+    history.add("prospect_withdrawn", prospect_id=PROVEN, into_id=LINKED)
 
 
 def _merges(history: History) -> None:

@@ -86,6 +86,7 @@ NO_PERSON = {
     ),
     "membership erased_index.identified_by": "a unit",
     "membership member.identified_by": "a unit",
+    "membership interest_token.merged_from": "the prospect's earlier id, which goes with the row",
     "membership member.prospect_id": "the member's own, which `field_rules.py` covers",
     **dict.fromkeys(
         (

@@ -9,7 +9,7 @@ from infra.contracts.recipients import AnswerLinksRequest
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.access.links.consultations import create_links
-from services.membership.joining.personal_links import create_invitation_token
+from services.membership.joining.personal_links import LinkPurpose, create_invitation_token
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.index_keys import Vaults
 from services.membership.panel.answers import create_answer_links
@@ -37,14 +37,16 @@ def panel_tokens(membership: ServiceProcess, wave_id: str) -> dict[str, str]:
     return {str(link.member_id): link.path.removeprefix("/svara#p=") for link in links}
 
 
-def invitation_token(membership: ServiceProcess, prospect_id: str) -> str:
-    """Return the token with which the prospect signs up from an invitation."""
+def invitation_token(
+    membership: ServiceProcess, prospect_id: str, purpose: LinkPurpose = "invitation"
+) -> str:
+    """Return the token in a mail to the prospect, by default the one in an invitation."""
     with closing(database_of(membership, "membership")) as database:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
         with database.read_only() as session:
             prospect = session.get_one(Prospect, UUID(prospect_id))
     email = vault.decrypt(prospect.personal or b"")["email"]
-    return create_invitation_token(vault, prospect.id, email or "")
+    return create_invitation_token(vault, prospect.id, email or "", purpose)
 
 
 def database_of(running: ServiceProcess, service: str) -> Database:

@@ -16,6 +16,7 @@ SIGNATURE_CODE = re.compile(
 )
 CODE_LINK = re.compile(r"://[^/]+(/\S+#(?:address_)?code=\S+)")
 SUBSCRIPTION_TOKEN = re.compile(r"#m=(\w+)")
+CONFIRMATION_TOKEN = re.compile(r"#g=(\w+)")
 INVITATION_TOKEN = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att bekräfta den här adressen hos .*:\n\n(.+)")
 NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
@@ -66,6 +67,10 @@ def form_link_sent_to(system: System, address: str) -> dict[str, str]:
 
 def subscription_token_sent_to(system: System, address: str) -> str:
     return _next_secret(system, address, SUBSCRIPTION_TOKEN, "a link that confirms mailings")
+
+
+def confirmation_token_sent_to(system: System, address: str) -> str:
+    return _next_secret(system, address, CONFIRMATION_TOKEN, "a link that confirms a sign-up")
 
 
 def invitation_sent_to(system: System, address: str) -> str:

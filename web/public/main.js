@@ -31,6 +31,7 @@ const PERSONAL_TOKEN_PARAMS = [
   "w", // Withdraws a request to be contacted.
   "s", // Manages a sign-up for an activity, or a signature on a petition.
   "m", // Manages a subscription to mail.
+  "g", // Confirms a guest's sign-up.
 ];
 
 /** `meet` is the URL path under which each branch has its page, and `petition` the one for petitions. */

@@ -30,7 +30,12 @@ from services.membership.importing.models import Import
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.petitions.signers import withdraw_all_but
-from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.joining.prospects.models import (
+    DELETED,
+    WITHDRAWN,
+    InterestSubmission,
+    Prospect,
+)
 from services.membership.member_details.erased_people import ErasedIndex
 from services.membership.member_details.index_keys import (
     IndexKeys,
@@ -79,8 +84,13 @@ def _read_erasures(session: Session, _: Cipher) -> Erasures:
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
     # A prospect who joined loses the link to the member when that member is erased.
     erased_member_condition = (Prospect.status == "joined") & Prospect.member_id.is_(None)
+    # A prospect whose forms have moved to another prospect has not asked to be erased.
+    merged = select(InterestSubmission.merged_from).where(
+        InterestSubmission.merged_from.is_not(None)
+    )
     prospects = select(Prospect.id).where(
-        Prospect.status.in_((DELETED, WITHDRAWN)) | erased_member_condition
+        Prospect.status.in_((DELETED, WITHDRAWN)) | erased_member_condition,
+        Prospect.id.not_in(merged),
     )
     return Erasures(
         members={

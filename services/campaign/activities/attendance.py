@@ -182,6 +182,15 @@ def link_prospects(session: Session, member_by_prospect: Mapping[UUID, UUID]) ->
         publish_attendees(session, ActivityAttended, activity, [member_by_prospect[prospect_id]])
 
 
+def move_prospect_attendance(session: Session, prospect_id: UUID, into_id: UUID) -> None:
+    """Give a prospect's attendance to another prospect, who may have joined since."""
+    rows = delete(ProspectAttendance).filter_by(prospect_id=prospect_id)
+    for activity_id in session.scalars(rows.returning(ProspectAttendance.activity_id)).all():
+        activity = session.get_one(Activity, activity_id)
+        joined_ids = _member_ids_of_joined(session, _add_prospects(session, activity, [into_id]))
+        publish_attendees(session, ActivityAttended, activity, joined_ids)
+
+
 def _member_ids_of_joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
     """Return the member ids of those among the prospects who have joined the party."""
     if not prospect_ids:

@@ -125,7 +125,17 @@ def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:
     # A sign-up without either id belonged to a person who was erased.
     if signup is None or not (signup.prospect_id or signup.member_id):
         raise NotFound(WRONG_LINK)
+    if signup.status == "cancelled" and _has_other_signup(session, signup):
+        # The guest has proved to be somebody who was signed up already, and who still is.
+        raise NotFound(WRONG_LINK)
     return signup
+
+
+def _has_other_signup(session: Session, signup: Signup) -> bool:
+    query = select(Signup.id).filter_by(
+        activity_id=signup.activity_id, member_id=signup.member_id, prospect_id=signup.prospect_id
+    )
+    return session.scalar(query.where(Signup.status != "cancelled")) is not None
 
 
 def _describe(session: Session, activity: Activity, signup: Signup) -> GuestSignup:

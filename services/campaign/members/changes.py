@@ -8,14 +8,18 @@ into line with everything that is known about the member by now. Merges are in `
 from collections.abc import Collection, Mapping, Sequence
 from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.receipts import erase_receipts
 from infra.domain.organisation.departures import JoinedData, LeftData, departed
 from infra.events.event import Event
-from services.campaign.activities.attendance import link_prospects
+from services.campaign.activities.attendance import (
+    JoinedProspect,
+    link_prospects,
+    move_prospect_attendance,
+)
 from services.campaign.activities.attendance_merges import erase_attendance
 from services.campaign.activities.boards import erase_seats
 from services.campaign.activities.edits.models import erase_leaders_in_edits
@@ -32,7 +36,14 @@ from services.campaign.known_members import (
     delete_known_members,
     store_membership_changes,
 )
-from services.campaign.member_merges import resolve_member_ids, store_erased, with_merged_ids
+from services.campaign.member_merges import (
+    lock_and_check_erased,
+    lock_and_resolve,
+    resolve_member_ids,
+    store_erased,
+    store_merge,
+    with_merged_ids,
+)
 from services.campaign.members.departures import (
     make_departure_final,
     release_duties,
@@ -97,6 +108,24 @@ def move_prospect_records(session: Session, links: Sequence[tuple[UUID, UUID]]) 
     departed_ids = departed(session, MemberDeparture, set(current_member.values()))
     if departed_ids:
         release_signups(session, departed_ids)
+
+
+def merge_prospect(session: Session, prospect_id: UUID, into_id: UUID) -> None:
+    """Move a prospect's sign-ups and attendance to another prospect, who is the same person."""
+    if lock_and_check_erased(session, into_id):
+        erase_members(session, [prospect_id])
+        return
+    store_merge(session, prospect_id, into_id)
+    transfer_prospect_signups(session, prospect_id, into_id, is_member=False)
+    session.execute(update(Signup).filter_by(prospect_id=prospect_id).values(prospect_id=into_id))
+    move_prospect_attendance(session, prospect_id, into_id)
+    follow_if_joined(session, into_id)
+
+
+def follow_if_joined(session: Session, prospect_id: UUID) -> None:
+    """Move a prospect's new records to the member, if the event of their joining came first."""
+    if joined := session.get(JoinedProspect, lock_and_resolve(session, prospect_id) or prospect_id):
+        move_prospect_records(session, [(joined.prospect_id, joined.member_id)])
 
 
 def _move_signups(session: Session, member_by_prospect: Mapping[UUID, UUID]) -> None:

@@ -26,8 +26,13 @@ class AddressData:
 
 
 @dataclass(frozen=True, kw_only=True)
-class WithdrawnData:
+class ProspectData:
     prospect_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawnData(ProspectData):
+    into_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

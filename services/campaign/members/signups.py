@@ -133,18 +133,21 @@ def apply_board_changes(session: Session, events: Sequence[Event[boards.SeatData
                 announce_signup(session, meeting, signup)
 
 
-def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Move a prospect's upcoming sign-ups to the member that the prospect became.
+def transfer_prospect_signups(
+    session: Session, prospect_id: UUID, into_id: UUID, *, is_member: bool = True
+) -> None:
+    """Move a prospect's upcoming sign-ups to the member or prospect who is the same person.
 
-    If the member then has several sign-ups for one activity, only one is kept. Sign-ups made on the
-    public page have the lowest priority. Among equals, the earliest is kept.
+    If that person then has several sign-ups for one activity, only one is kept. Sign-ups made on
+    the public page have the lowest priority. Among equals, the earliest is kept.
 
     For example, Anna has a seat through the public page, and is on the waiting list as a member.
     Her sign-up as a member is kept, and the seat goes to the first who waits. If that is somebody
     else, Anna is told that she has lost her seat.
     """
     prospect_condition = Signup.prospect_id == prospect_id
-    person_condition = prospect_condition | (Signup.member_id == member_id)
+    holder_column = Signup.member_id if is_member else Signup.prospect_id
+    person_condition = prospect_condition | (holder_column == into_id)
     with grouped_announcements(session):
         for activity, _ in _lock_upcoming(session, prospect_condition & ACTIVE_CONDITION):
             query = select(Signup).where(
@@ -153,8 +156,8 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
             kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
             duplicate_had_seat = any(signup.status == "signed_up" for signup in duplicates)
             for signup in (kept, *duplicates):
-                signup.member_id = member_id
-                signup.prospect_id = None
+                signup.member_id = into_id if is_member else None
+                signup.prospect_id = None if is_member else into_id
             for duplicate in duplicates:
                 duplicate.status = "cancelled"
             fill_free_seats(session, activity)  # This may give `kept` a seat.

@@ -40,6 +40,11 @@ class ProspectData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class WithdrawnData(ProspectData):
+    into_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class LinkedData(ProspectData):
     member_id: UUID
 
@@ -66,7 +71,7 @@ def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
 
 
 def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
-    """Give new members the opt-outs they had as prospects, given {prospect id: member id}."""
+    """Give people the opt-outs they had as prospects, given {prospect id: their id from now on}."""
     if not member_ids:
         return
     lock_preferences(session)

@@ -18,6 +18,7 @@ from services.mail.members.changes import (
     ErasedData,
     LinkedData,
     ProspectData,
+    WithdrawnData,
     apply_merges,
     merge_joined_prospects,
 )
@@ -69,10 +70,14 @@ class MemberEntrypoints(PersonExports, TokenRevocations):
         links = {event.data.prospect_id: event.data.member_id for event in events}
         merge_joined_prospects(session, links)
 
-    @event_handler("membership", "prospect_erased")
-    @event_handler("membership", "prospect_withdrawn")
+    @event_handler("membership", "prospect_erased", data_class=ProspectData)
+    @event_handler("membership", "prospect_withdrawn", data_class=WithdrawnData)
     def erase_prospects(self, session: Session, events: list[Event[ProspectData]]) -> None:
-        prospect_ids = {event.data.prospect_id for event in events}
+        prospects = [event.data for event in events]
+        withdrawn = [data for data in prospects if isinstance(data, WithdrawnData)]
+        merges = {data.prospect_id: data.into_id for data in withdrawn if data.into_id}
+        merge_joined_prospects(session, merges)
+        prospect_ids = {data.prospect_id for data in prospects} - merges.keys()
         erase_local_mail(session, self.settings, prospect_ids, _latest_time(events))
         erase_people(session, prospect_ids)
 

@@ -38,6 +38,7 @@ class Phrases:
     sent_by: str
     choose_mail: str
     withdraw_consent: str
+    confirm_signup: str
     own_page: str
     unwanted_membership: str
     privacy_notice: str

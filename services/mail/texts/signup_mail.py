@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from uuid import UUID
 
 from infra.contracts.occasions import OccasionDetails
+from infra.localisation.texts import ADDRESSES
 from infra.validation.schema import not_none
 from services.mail.messages.models import Message
 from services.mail.messages.summoned import find_summoned
@@ -54,11 +55,16 @@ class Signups:
 def read_confirmation(
     reader: ContentReader, message: Message, occasions: Occasions, recipients: Recipients
 ) -> Contents:
-    return {
+    contents = {
         person_id: _describe_signups(reader, message, signups)
         for person_id, signups in _find_signups(reader, message, occasions, recipients).items()
         if signups.seats
     }
+    for guest in recipients:
+        if guest.confirmation_token and guest.person_id in contents:
+            link = f"{reader.site}{ADDRESSES['meet']}/{guest.unit}#g={guest.confirmation_token}"
+            contents[guest.person_id] = contents[guest.person_id].with_values(confirm_link=link)
+    return contents
 
 
 def read_waiting_list(

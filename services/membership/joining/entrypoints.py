@@ -50,6 +50,17 @@ class InterestEntrypoints(EntrypointsBase):
         confirmed = mailed_links.confirm_subscription(session, vault, body)
         return proofs.ConfirmationResponse(confirmed=confirmed)
 
+    @http("POST", "/interest/confirm-signup", None, max_body=MAX_BODY)
+    def confirm_guest_signup(
+        self, session: Session, vault: Vault, body: mailed_links.SignupConfirmationRequest
+    ) -> interest_schemas.InterestResponse:
+        """Confirm a guest's sign-up, using the link that was mailed for it.
+
+        If the unit knows the guest as a member or a prospect, the sign-up becomes that person's.
+        """
+        mailed_links.confirm_signup(session, vault, body)
+        return interest_schemas.InterestResponse()
+
     @http("POST", "/interest/invited", None, max_body=MAX_BODY)
     def sign_up_invited(
         self, session: Session, vault: Vault, body: mailed_links.InvitedSignupRequest

@@ -32,6 +32,7 @@ from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.events import ProspectSignedUp
 from services.membership.joining.prospects.mail_list import has_withdrawn_consent
 from services.membership.joining.prospects.models import InterestSubmission, Prospect
+from services.membership.joining.prospects.proven_forms import join_same_person
 from services.membership.joining.prospects.submissions import (
     submissions_of,
     summarise_submissions,
@@ -93,12 +94,15 @@ def register_interest(
         has_same_name=has_same_name(vault, prospect, request),
         added_phone=add_missing_phone(session, vault, prospect, request, earlier),
     )
+    submission.is_proven = _has_proof_for(vault, request, prospect)
     if request.activity_id:
         _sign_up(session, vault, request, submission, earlier)
     if request.wants_mail or not request.activity_id:
         _subscribe(session, vault, request, prospect, submission)
     session.add(submission)
     summarise_submissions(prospect, [*earlier, submission])
+    if submission.is_proven:
+        join_same_person(session, vault, prospect)
 
 
 def _person_index(vault: Vault, request: InterestRequest) -> bytes:
@@ -170,7 +174,7 @@ def _subscribe(
     submission.wants_mail = True
     if not request.email:
         return
-    if _has_proof_for(vault, request, prospect):
+    if submission.is_proven:
         submission.confirmed_at = clock.now()
         submission.confirmed_notice_version = submission.notice_version
     else:

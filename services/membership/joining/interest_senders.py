@@ -3,7 +3,7 @@
 A form with a proof of its e-mail address belongs to any prospect of the unit who is the same person
 (`same_person.py`), such as somebody who has just signed a petition. Without a proof, it is matched
 only with prospects who have sent the form before, and without an e-mail address, all details must
-be the same. It is never matched with a member.
+be the same. `proven_forms.py` joins its prospect to a member or another prospect later.
 
 Anybody can type anybody's details into the form, so a form never changes a prospect's name or
 contact details. It can add a missing phone number, which goes if that form is withdrawn. Once
@@ -109,7 +109,7 @@ def add_missing_phone(
     earlier: Sequence[InterestSubmission],
 ) -> bool:
     """Give the form's phone number to its sender's prospect if that has none. True if it did."""
-    is_vouched_for = prospect.confirmed or any(form.confirmed_at for form in earlier)
+    is_vouched_for = prospect.confirmed or any(form.is_proven for form in earlier)
     if is_vouched_for and not is_valid_proof(vault, request.proof, request.email):
         return False
     personal = decrypt_personal(vault, prospect)
@@ -194,7 +194,7 @@ def _register_new_prospect(
         notice_version=notice_version,
         language=request.language,
     )
-    return created.value
+    return session.get_one(Prospect, created.value.id)  # The created object is not in the session.
 
 
 def _source(request: InterestRequest, recruiter: str | None) -> str:

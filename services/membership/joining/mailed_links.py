@@ -1,8 +1,9 @@
 """What happens when a prospect follows a link in a mail from the party.
 
 After the interest form, a mail asks the prospect to confirm that they want invitations and
-mailings. Later, each invitation has a link with which they sign up for the activity. The token in
-either link identifies the prospect, so nobody has to sign in or fill in a form.
+mailings, and the mail about a sign-up asks them to confirm that it is theirs. Either link proves
+their forms (`proven_forms.py`). Later, each invitation has a link with which they sign up for the
+activity. The token in a link identifies the prospect, so nobody has to sign in or fill in a form.
 """
 
 from dataclasses import dataclass
@@ -13,6 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound, TooManyRequests
 from infra.core.ids import new_id
+from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.mailed_codes import LIFETIME
 from infra.events import outbox
 from infra.localisation import clock
@@ -20,6 +22,8 @@ from infra.validation.fields import NoticeVersion, Text
 from services.membership.joining.personal_links import lock_invited
 from services.membership.joining.proofs import ConfirmedPerson, create_proof
 from services.membership.joining.prospects.events import ProspectSignedUp
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.proven_forms import join_same_person
 from services.membership.joining.prospects.submissions import submissions_of
 from services.membership.member_details.attempts import count_attempt
 from services.membership.member_details.privacy_notice import resolve_version
@@ -45,6 +49,27 @@ class SubscriptionRequest:
     notice_version: NoticeVersion = None
 
 
+@dataclass(frozen=True, kw_only=True)
+class SignupConfirmationRequest:
+    """A guest's word that they sent the form. `confirmation_token` is in the mailed link."""
+
+    confirmation_token: Annotated[str, Text(max_length=100)]
+
+
+def confirm_signup(session: Session, vault: Vault, request: SignupConfirmationRequest) -> None:
+    """Prove a guest's forms. The mail may be forwarded, so this gives no consent and no proof."""
+    advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
+    prospect = lock_invited(session, vault, request.confirmation_token, "confirmation")
+    if prospect.status != "joined":
+        _prove_forms(session, vault, prospect)
+
+
+def _prove_forms(session: Session, vault: Vault, prospect: Prospect) -> None:
+    for submission in submissions_of(session, [prospect.id]):
+        submission.is_proven = True
+    join_same_person(session, vault, prospect)
+
+
 def confirm_subscription(
     session: Session, vault: Vault, request: SubscriptionRequest
 ) -> ConfirmedPerson | None:
@@ -58,7 +83,10 @@ def confirm_subscription(
     The call is idempotent. Raises NotFound if the token is wrong, or the request was withdrawn.
     """
     notice_version = resolve_version(session, request.notice_version)
+    advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
     prospect = lock_invited(session, vault, request.subscription_token, "subscription")
+    if prospect.status == "joined":
+        return None
     submissions = submissions_of(session, [prospect.id])
     wanting_mail = [submission for submission in submissions if submission.wants_mail]
     if not wanting_mail:
@@ -72,6 +100,7 @@ def confirm_subscription(
             submission.confirmed_at = clock.now()
             submission.confirmed_notice_version = notice_version
     person = vault.decrypt(prospect.personal or b"")
+    _prove_forms(session, vault, prospect)
     if not earns_proof:
         return None
     return create_proof(vault, person["name"] or "", person["email"] or "")

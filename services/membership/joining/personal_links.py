@@ -9,13 +9,19 @@ from typing import Annotated, Literal
 from uuid import UUID
 
 from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap, aes_key_wrap
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.core.errors import NotFound
 from infra.localisation import clock
 from infra.programme.tree import Tree
 from infra.validation.fields import Text
-from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.joining.prospects.models import (
+    OPEN_STATUSES,
+    WITHDRAWN,
+    InterestSubmission,
+    Prospect,
+)
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.member import Member
@@ -24,10 +30,10 @@ from services.membership.member_details.vault import Vault
 Via = Annotated[str | None, Text(max_length=64)]
 """The token from a member's personal recruiting link. An unknown token is ignored."""
 
-LinkPurpose = Literal["invitation", "subscription"]
-"""What a prospect's token does: sign up for an activity, or confirm a request for mailings.
+LinkPurpose = Literal["invitation", "subscription", "confirmation"]
+"""What a prospect's token does: sign up for an activity, agree to mailings, or confirm a sign-up.
 
-Invitations get forwarded, so the token for one purpose does not work for the other.
+Invitations get forwarded, so the token for one purpose does not work for another.
 """
 
 
@@ -76,15 +82,29 @@ def _hash_address(vault: Vault, email: str | None) -> bytes:
 def lock_invited(
     session: Session, vault: Vault, token: str, purpose: LinkPurpose = "invitation"
 ) -> Prospect:
-    """Lock and return the token's prospect. Raises NotFound unless they may still be contacted."""
+    """Lock and return the token's prospect. Raises NotFound unless they may still be contacted.
+
+    Confirming can join the prospect to somebody else's record, and the link must work again then.
+    So this follows a merge, and for a link that confirms, also returns a prospect who has joined.
+    """
+    statuses = OPEN_STATUSES if purpose == "invitation" else (*OPEN_STATUSES, "joined")
     with suppress(InvalidUnwrap, ValueError):
         content = aes_key_unwrap(vault.index("secret", purpose), bytes.fromhex(token))
-        prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
-        email = vault.decrypt(prospect.personal or b"").get("email") if prospect else None
-        has_address = _hash_address(vault, email) == content[16:]
-        if prospect and has_address and prospect.status in OPEN_STATUSES:
-            return prospect
+        prospect = _lock_after_merge(session, UUID(bytes=content[:16]))
+        if prospect and prospect.status in statuses:
+            person = session.get_one(Member, prospect.member_id) if prospect.member_id else prospect
+            email = vault.decrypt(person.personal or b"").get("email")
+            if _hash_address(vault, email) == content[16:]:
+                return prospect
     raise NotFound(f"`{purpose}_token` is wrong or too old. Sign up with `POST /interest`.")
+
+
+def _lock_after_merge(session: Session, prospect_id: UUID) -> Prospect | None:
+    prospect = session.get(Prospect, prospect_id, with_for_update=True)
+    if prospect is None or prospect.status != WITHDRAWN:
+        return prospect
+    into_ids = select(InterestSubmission.prospect_id).filter_by(merged_from=prospect_id)
+    return session.scalar(select(Prospect).where(Prospect.id.in_(into_ids)).with_for_update())
 
 
 def recruiter_of(session: Session, member: Member) -> UUID | None:

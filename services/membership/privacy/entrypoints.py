@@ -185,7 +185,8 @@ class PrivacyEntrypoints(EntrypointsBase):
             person = not_none(self.caller.person)
             count_own_action(session, "export", member_id)
             withheld = find_withheld(session, vault, person)
-            requests = export.split_request(all_ids_of(session, member_id), withheld, is_own=True)
+            ids = all_ids_of(session, member_id, is_own=True)
+            requests = export.split_request(ids, withheld, is_own=True)
         others = self._export_from_others(*requests)
         with self.database.transaction() as session:
             self._log_access(session, member_id, OWN_EXPORT, "export")

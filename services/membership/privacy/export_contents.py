@@ -22,8 +22,7 @@ from services.membership.importing.row_lists import export_import_rows
 from services.membership.joining.applications.queries import export_applications
 from services.membership.joining.petitions.signers import export_signatures
 from services.membership.joining.prospects.asks import RecruitmentContact
-from services.membership.joining.prospects.models import InterestSubmission
-from services.membership.joining.prospects.retention import export_prospects
+from services.membership.joining.prospects.retention import FORM_REQUESTS, export_prospects
 from services.membership.member_details.audit_log import export_audit
 from services.membership.member_details.contact_flags import export_flags
 from services.membership.member_details.member_history import PastMembership, Transfer
@@ -54,18 +53,7 @@ PROSPECT_SECTIONS = {
         select(RecruitmentContact.asked_on, RecruitmentContact.answer, RecruitmentContact.voided),
         RecruitmentContact.prospect_id,
     ),
-    "form_requests": Section(
-        select(
-            InterestSubmission.sent_at,
-            InterestSubmission.wish,
-            InterestSubmission.activity_id,
-            InterestSubmission.notice_version,
-            InterestSubmission.wants_mail,
-            InterestSubmission.confirmed_at,
-            InterestSubmission.confirmed_notice_version,
-        ),
-        InterestSubmission.prospect_id,
-    ),
+    "form_requests": FORM_REQUESTS,
 }
 
 FORMS = {"applications": export_applications, "signatures": export_signatures}

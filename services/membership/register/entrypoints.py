@@ -32,6 +32,7 @@ from infra.validation.schema import EmptyRequest, from_attributes
 from services.membership.dependencies import EntrypointsBase, LockedTree
 from services.membership.joining.prospects.asks import replace_ask
 from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.proven_forms import link_proven_prospects
 from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details import confirmation
 from services.membership.member_details.access_log import log_access
@@ -339,11 +340,12 @@ class RegisterEntrypoints(EntrypointsBase):
         needs_recent_passkey=False,
     )
     def rejoin(
-        self, session: Session, tree: LockedTree, member: Member, body: RejoinRequest
+        self, session: Session, tree: LockedTree, vault: Vault, member: Member, body: RejoinRequest
     ) -> MemberResponse:
         """Start a new membership for a former member."""
         with guard_revision(member, body.revision):
             rejoining.rejoin_member(session, tree, member, body)
+        link_proven_prospects(session, vault, [member])
         return describe_member(member)
 
     @http(

@@ -15,6 +15,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.signups.public_signups import sign_up_prospect
 from services.campaign.activities.signups.schemas import SignupRequest
 from services.campaign.activities.signups.use_cases import cancel_signup, count_signups, sign_up
+from services.campaign.members.changes import move_prospect_records
 from tests.campaign.activities.participants import CIPHER, GUEST, guest_token
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA
@@ -75,3 +76,16 @@ def test_withdrawal_is_refused_after_the_activity(session: Session) -> None:
     assert get_guest_signup(session, CIPHER, token).is_over
     with pytest.raises(Conflict, match="over"):
         withdraw_guest_signup(session, CIPHER, token)
+
+
+def test_link_does_not_call_a_member_withdrawn_who_is_signed_up(session: Session) -> None:
+    activity = make_activity(session)
+    sign_up(session, activity, SignupRequest(member_id=ANNA))
+    sign_up_prospect(session, activity.id, GUEST, uuid4())
+    token = guest_token(session, activity)
+
+    move_prospect_records(session, [(GUEST, ANNA)])
+
+    assert count_signups(session, [activity.id])[activity.id] == (1, 0)
+    with pytest.raises(NotFound):
+        get_guest_signup(session, CIPHER, token)

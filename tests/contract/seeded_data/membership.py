@@ -462,6 +462,12 @@ def _invited_signup(seeded: SeededData) -> Body:
     }
 
 
+def _signup_confirmation(seeded: SeededData) -> Body:
+    membership = seeded.api.system.running["membership"]
+    prospect_id = seeded.membership.invited_prospect()
+    return {"confirmation_token": invitation_token(membership, prospect_id, "confirmation")}
+
+
 def _joining_link(seeded: SeededData) -> Body:
     return {**form_link_sent_to(seeded.api.system, seeded.membership.joining_code()["email"])}
 
@@ -690,6 +696,7 @@ EXAMPLES = {
         _interest, samples={"replaces": "A" * 32}, replay="harmless"
     ),
     "membership POST /interest/confirm": Example(_subscription, replay="harmless"),
+    "membership POST /interest/confirm-signup": Example(_signup_confirmation, replay="harmless"),
     "membership POST /interest/invited": Example(_invited_signup, replay="differs"),
     "membership POST /interest/withdraw": Example(
         lambda seeded: {"token": seeded.membership.interest_token()}, replay="harmless"

@@ -9,8 +9,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.contracts.mail_requests import RecordMail
+from infra.contracts.recipients import RecipientsRequest
 from infra.events.outbox import OutboxRow
 from infra.localisation import clock
+from infra.security.link_tokens import digest
 from services.membership.joining.applications import codes, forms
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import mail_to
@@ -22,10 +24,13 @@ from services.membership.joining.applications.schemas import (
 from services.membership.joining.applications.settings import JoiningRulePatch, change_rule
 from services.membership.joining.interest_form import register_interest
 from services.membership.joining.interest_schemas import InterestRequest
+from services.membership.joining.mailed_links import SignupConfirmationRequest, confirm_signup
+from services.membership.joining.prospects.models import InterestSubmission
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import admissions
+from services.membership.register.correspondence.recipients import get_recipients
 from services.membership.register.departures import DepartureRequest, end_membership
 from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
@@ -134,6 +139,16 @@ def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
     }
     register_interest(session, lock_tree(session), InterestRequest(**values), vault)
     return str(values["token"])
+
+
+def follow_guest_link(session: Session, vault: Vault, token: str) -> SignupConfirmationRequest:
+    """Confirm the form that was sent with `token`, by the link that mail gets for its guest."""
+    prospect_id = session.get_one(InterestSubmission, digest(token)).prospect_id
+    lookup = RecipientsRequest(person_ids=[prospect_id], purpose="Confirmation")
+    (guest,) = get_recipients(session, vault, lookup, "mail").recipients
+    request = SignupConfirmationRequest(confirmation_token=guest.confirmation_token or "")
+    confirm_signup(session, vault, request)
+    return request
 
 
 def require_approval(session: Session, is_needed: bool = True) -> None:

@@ -36,7 +36,14 @@ from services.membership.service import MembershipService
 from tests.membership.factories.imports import import_values
 from tests.membership.factories.petitions import PetitionDrive
 from tests.membership.factories.prospects import prospect_request
-from tests.membership.joining.applicants import Form, WebsiteForm, leave, register, show_interest
+from tests.membership.joining.applicants import (
+    Form,
+    WebsiteForm,
+    follow_guest_link,
+    leave,
+    register,
+    show_interest,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -73,6 +80,11 @@ def proven_form(session: Session, vault: Vault, person: Details) -> None:
     unconfirmed_form(session, vault, person | {"proof": proof})
 
 
+def form_and_link(session: Session, vault: Vault, person: Details) -> None:
+    token = show_interest(session, vault, unit=UNIT, activity_id=uuid4(), **person)
+    follow_guest_link(session, vault, token)
+
+
 def joining(session: Session, vault: Vault, person: Details) -> None:
     assert Form(session, vault, **person).confirm() == "joined"
 
@@ -104,7 +116,7 @@ Way = Callable[[Session, Vault, Details], None]
 WAYS_BY_ROUTE: dict[str, tuple[Way, ...]] = {
     "/prospects": (paper_list,),
     "/signatures": (petition,),
-    "/interest": (unconfirmed_form, proven_form),
+    "/interest": (unconfirmed_form, proven_form, form_and_link),
     "/joining": (joining,),
     "/applications": (website,),
     "/members": (registration,),
@@ -112,7 +124,7 @@ WAYS_BY_ROUTE: dict[str, tuple[Way, ...]] = {
 }
 ONLY_READING = {"/call-list/search", "/member-list/search", "/members/search"}
 WAYS = [*(way for ways in WAYS_BY_ROUTE.values() for way in ways), imported]
-FORMS = {unconfirmed_form, proven_form}
+FORMS = {unconfirmed_form, proven_form, form_and_link}
 APPLICATIONS = {joining, website}
 BY_OFFICER = {registration, joining_by_phone, imported}
 
@@ -149,9 +161,9 @@ class Branch:
         prospects = list_prospects_to_contact(self.session, load_tree(self.session), query).items
         return self.owned_by(email, [*members, *prospects])
 
-    def stored(self, email: str) -> list[Any]:
+    def stored(self, email: str, *models: Any) -> list[Any]:
         self.refresh()
-        models = (Member, Prospect, Application, Signature)
+        models = models or (Member, Prospect, Application, Signature)
         rows = (row for model in models for row in self.session.scalars(select(model)))
         return self.owned_by(email, rows)
 
@@ -173,12 +185,10 @@ class Branch:
 
 
 def is_kept_apart(first: Way, second: Way) -> bool:
-    """Whether the interest form has an entry of its own, since it must not reveal who is known."""
-    if first in FORMS:
+    """Whether an unconfirmed form has an entry of its own, as it must not reveal who is known."""
+    if first is unconfirmed_form:
         return second in (registration, imported)
-    if second in FORMS:
-        return second is unconfirmed_form or first in APPLICATIONS | BY_OFFICER
-    return False
+    return second is unconfirmed_form and first not in FORMS
 
 
 @pytest.mark.parametrize(("first", "second"), [*product(WAYS, repeat=2)])
@@ -201,6 +211,12 @@ def test_one_person_stays_one(session: Session, vault: Vault, first: Way, second
 
     export = branch.export(her_entries[0])
     assert len(export["signatures"]) == (first, second).count(petition)
+    if first in APPLICATIONS:
+        assert export["applications"]
+    if isinstance(her_entries[0], Member):
+        linked = session.scalars(select(Prospect).filter_by(member_id=her_entries[0].id))
+        her_prospects = [*linked, *branch.stored(HERS, Prospect)]
+        assert {row["id"] for row in export["prospects"]} == {row.id for row in her_prospects}
     assert "erik" not in str(export).lower()
 
     his_records = branch.stored(HIS)

@@ -228,7 +228,7 @@ def test_statement_count_does_not_grow_with_batch_size(
 
     assert (
         len([statement for statement in seen if "member" in statement and "SELECT" in statement])
-        == 4
+        == 5
     )
     assert len([statement for statement in seen if "INSERT INTO member " in statement]) == most
 

@@ -9,6 +9,7 @@ import requests
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.support.secret_mail import (
+    confirmation_token_sent_to,
     signature_code_sent_to,
     signature_link_sent_to,
     subscription_token_sent_to,
@@ -142,6 +143,13 @@ def test_preference_by_link(trial, page, unsubscribe_link):
 def test_subscription(trial, embedded):
     show_interest(embedded, wants_mail=True)
     trial(f"/mot-oss/1280#m={subscription_token_sent_to(embedded, EMAIL)}", None, "Ja, mejla mig")
+
+
+@pytest.mark.extended
+@pytest.mark.action(f"{LINKS}/confirmation:createConfirmationView.confirm:button")
+def test_confirmed_signup(trial, embedded):
+    show_interest(embedded, activity_id=plan_activity(embedded, "1280", "Quiz"))
+    trial(f"/mot-oss/1280#g={confirmation_token_sent_to(embedded, EMAIL)}", None, "Ja, det var jag")
 
 
 @pytest.mark.extended

@@ -9,12 +9,15 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Page, Route, expect
 
+from infra.localisation.clock import now, rfc3339, today
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.process import eventually
+from tests.support.secret_mail import confirmation_token_sent_to
 from tests.web.conftest import check_accessibility, sign_in
 from tests.web.steps.activities import plan_activity
 from tests.web.steps.joining import prospects, send
+from tests.web.steps.members import create
 
 pytestmark = pytest.mark.extended
 
@@ -279,6 +282,35 @@ def test_signed_in_member_signs_up_without_typing(page: Page, embedded: System) 
 
     assert guest_count(embedded, activity_id) == 0
     assert member_count(embedded, activity_id) == 1
+
+
+@pytest.mark.parametrize("known_as", ["members", "prospects"])
+def test_guest_who_confirms_is_listed_once(page: Page, embedded: System, known_as: str) -> None:
+    unit = unused_branch()
+    activity_id = plan_activity(embedded, unit, "Quiz")
+    person = {"unit": unit, "name": "Kim Öst", "email": f"{uuid4().hex}@example.se"}
+    since = {"joined_on": str(today())} if known_as == "members" else {"consent_at": rfc3339(now())}
+    known_id = create(
+        embedded, "membership", f"/{known_as}", person | since | {"source": "digital"}
+    )
+    withdrawal = {"token": uuid4().hex}
+    form = person | withdrawal | {"wish": "come", "consent": True, "activity_id": activity_id}
+    assert embedded.call("POST", "membership", "/interest", form).ok
+
+    def signed_up() -> list[str]:
+        embedded.settle()
+        path = f"/activities/{activity_id}/signups?status=signed_up"
+        signups = embedded.call("GET", "campaign", path).json()["items"]
+        return [signup["member_id"] or signup["prospect_id"] for signup in signups]
+
+    page.goto(f"/mot-oss/{unit}#g={confirmation_token_sent_to(embedded, person['email'])}")
+    page.get_by_role("button", name="Ja, det var jag").click()
+    expect(page.locator("h1")).to_contain_text("Din e-postadress är bekräftad")
+    check_accessibility(page)
+    assert signed_up() == [known_id]
+
+    assert embedded.call("POST", "membership", "/interest/withdraw", withdrawal).ok
+    assert signed_up() == []
 
 
 def test_signed_in_member_signs_up_a_guest(page: Page, embedded: System) -> None:

@@ -65,6 +65,7 @@ export const limits = {
   SignatureCodeRequest: {"token": {"maxLength": 100}, "code": {"maxLength": 50}},
   SignatureLinkRequest: {"token": {"maxLength": 100}},
   SignatureRequest: {"token": {"maxLength": 100}, "revision": {"min": 1, "max": 9007199254740991}, "name": {"maxLength": 100}, "email": {"maxLength": 254}, "notice_version": {"min": 1, "max": 1000000}, "via": {"maxLength": 64}, "proof": {"maxLength": 100}},
+  SignupConfirmationRequest: {"confirmation_token": {"maxLength": 100}},
   SubscriptionRequest: {"subscription_token": {"maxLength": 100}, "notice_version": {"min": 1, "max": 1000000}},
   SuccessionRequest: {"unit": {"maxLength": 64}, "title": {"maxLength": 80}, "area": {"maxLength": 80}, "question": {"maxLength": 80}},
   SupportAgreementRequest: {"unit": {"maxLength": 64}, "text": {"maxLength": 2000}},

@@ -45,6 +45,10 @@ export default {
   "meet.cut_link_about":
     "Nothing was deleted. Copy the whole link again, or ask us to delete your details when we get in touch.",
   "meet.email": "E-mail",
+  "meet.own": "Yes, that was me",
+  "meet.own_title": "Was it you who signed up?",
+  "meet.own_about": "Confirm it, so that we do not list you twice if we already know you.",
+  "meet.own_confirmed": "If you are a member here, the sign-up is now in your calendar, where you can also withdraw.",
   "meet.subscribe": "Yes, e-mail me",
   "meet.subscribe_title": "Do you want our invitations and news?",
   "meet.subscribe_about":
@@ -52,7 +56,8 @@ export default {
   "meet.subscribe_again":
     "The link is incomplete, or the request has been withdrawn. You can send a new one on our page.",
   "meet.subscribed": "Thank you! Your e-mail address is confirmed",
-  "meet.subscribed_about": "You will now get our invitations and news.",
+  "meet.subscribed_about": 
+    "You will now get our invitations and news. If you are already a member here, we will not call you about joining. Your own pages say whom to contact.",
   "meet.activity_over": "That activity is over, or was cancelled.",
   "meet.remove": "Delete my details",
   "meet.remove_about":

@@ -46,6 +46,10 @@ export default {
   "meet.cut_link_about":
     "Inget är borttaget. Kopiera hela länken på nytt, eller be oss ta bort uppgifterna när vi hör av oss.",
   "meet.email": "E-post",
+  "meet.own": "Ja, det var jag",
+  "meet.own_title": "Var det du som anmälde dig?",
+  "meet.own_about": "Bekräfta det, så står du inte med två gånger om vi redan känner dig.",
+  "meet.own_confirmed": "Är du medlem här finns anmälan nu i din kalender, där du också kan avanmäla dig.",
   "meet.subscribe": "Ja, mejla mig",
   "meet.subscribe_title": "Vill du ha våra inbjudningar och nyheter?",
   "meet.subscribe_about":
@@ -53,7 +57,8 @@ export default {
   "meet.subscribe_again":
     "Länken är ofullständig, eller så har din förfrågan tagits bort. Du kan skicka en ny på vår sida.",
   "meet.subscribed": "Tack! Din e-postadress är bekräftad",
-  "meet.subscribed_about": "Nu får du våra inbjudningar och nyheter.",
+  "meet.subscribed_about": 
+    "Nu får du våra inbjudningar och nyheter. Är du redan medlem här ringer vi inte om att gå med. På dina egna sidor står vem du kan kontakta.",
   "meet.activity_over": "Mötet har varit, eller är inställt.",
   "meet.remove": "Ta bort mina uppgifter",
   "meet.remove_about":

@@ -12,7 +12,6 @@ from infra.service import Service, event_handler, http
 from infra.validation.query_strings import Paging
 from infra.validation.schema import EmptyRequest
 from services.campaign.activities import guest_links, own_activities, own_signups
-from services.campaign.activities.attendance import JoinedProspect
 from services.campaign.activities.guest_links import (
     GuestSignup,
     GuestTokenRequest,
@@ -27,7 +26,7 @@ from services.campaign.activities.signups.receipts import SignupReceipt, describ
 from services.campaign.activities.signups.schemas import SignupResponse
 from services.campaign.known_members import signed_in_member, units_of_members
 from services.campaign.member_merges import lock_merges
-from services.campaign.members.changes import move_prospect_records
+from services.campaign.members.changes import follow_if_joined
 
 
 class SignupEntrypoints(Service):
@@ -149,10 +148,7 @@ class SignupEntrypoints(Service):
             public_signups.sign_up_prospect(
                 session, data.activity_id, data.prospect_id, data.signup_id, series=data.series
             )
-            # The event that the prospect has joined may have arrived before this one.
-            joined = session.get(JoinedProspect, data.prospect_id)
-            if joined is not None:
-                move_prospect_records(session, [(data.prospect_id, joined.member_id)])
+            follow_if_joined(session, data.prospect_id)
 
     @event_handler("membership", "prospect_signup_withdrawn")
     def withdraw_public_signups(

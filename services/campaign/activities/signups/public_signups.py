@@ -36,7 +36,7 @@ from services.campaign.activities.signups.seats import (
 )
 from services.campaign.activities.signups.use_cases import check_signup, next_signup_number
 from services.campaign.events import MailRequested
-from services.campaign.member_merges import lock_and_check_erased
+from services.campaign.member_merges import lock_and_resolve
 
 event_signup_id = func.coalesce(Signup.first_signup_id, Signup.id)
 """SQL for a row's S. It is the row's own id if there is no `first_signup_id`."""
@@ -65,11 +65,12 @@ def sign_up_prospect(
     silently ignored, because anyone can submit any ids on that page. A repeated
     `signup_id` does nothing, unless the guest or an officer has cancelled a date.
     """
-    if lock_and_check_erased(session, prospect_id):
-        return
+    # The event that the prospect was merged or erased may have arrived before this one.
+    current_id = lock_and_resolve(session, prospect_id)
     first = session.get(Activity, activity_id)
-    if first is None:
+    if current_id is None or first is None:
         return
+    prospect_id = current_id
     later = lock_later_dates(session, first) if series else []
     first = get_activity(session, activity_id, lock=True)
     dates = [first, *later]

@@ -4,7 +4,7 @@ Only the confirmed e-mail address, or an earlier form's token, identifies an app
 birthday do not, because anybody can type a stranger's.
 """
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.programme.tree import Tree
@@ -15,7 +15,11 @@ from services.membership.joining.applications.models import (
     details_of,
 )
 from services.membership.joining.applications.schemas import KnownMember
-from services.membership.joining.prospects.models import InterestSubmission, Prospect
+from services.membership.joining.prospects.models import (
+    InterestSubmission,
+    Prospect,
+    has_form_condition,
+)
 from services.membership.joining.prospects.queries import without_members
 from services.membership.member_details.matches import blocks_registration
 from services.membership.member_details.member import Member
@@ -116,8 +120,6 @@ def _only_source_condition(token_digest: bytes) -> ColumnElement[bool]:
     """
     same_token_condition = InterestSubmission.digest == token_digest
     prospect_of_form = select(InterestSubmission.prospect_id).where(same_token_condition)
-    other_forms_condition = exists().where(
-        InterestSubmission.prospect_id == Prospect.id, ~same_token_condition
-    )
+    other_forms_condition = has_form_condition(~same_token_condition)
     # `confirmed` means that an officer or a petition signature has also registered the person.
     return Prospect.id.in_(prospect_of_form) & ~other_forms_condition & ~Prospect.confirmed

@@ -104,6 +104,15 @@ def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> N
     outbox.append(session, from_attributes(ProspectAskVoided, ask))
 
 
+def move_asks(session: Session, prospect: Prospect, into: Prospect) -> None:
+    """Move the asks between two locked, undecided prospects who are the same person."""
+    for ask in _asks(session, [prospect.id]):
+        ask.prospect_id = into.id
+        into.status = "asked"
+        outbox.append(session, from_attributes(ProspectAsked, ask))
+    _summarise_asks(into, _asks(session, [into.id]))
+
+
 def _summarise_asks(prospect: Prospect, asks: Sequence[RecruitmentContact]) -> None:
     prospect.asks = len(asks)
     prospect.asked_on = asks[0].asked_on if asks else None

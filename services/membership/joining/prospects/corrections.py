@@ -60,12 +60,12 @@ def _apply_changes(
 
 
 def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
-    """Reset the consent to mailings, which only the owner of the old e-mail address gave.
+    """Reset the forms' proofs and consents, which only the owner of the old e-mail address gave.
 
     A prospect whose mailings depend on that consent is mailed a new link for confirming it.
     """
-    wanting_mail = update(InterestSubmission).filter_by(prospect_id=prospect.id, wants_mail=True)
-    reset = wanting_mail.values(confirmed_at=None, confirmed_notice_version=None)
-    reset_submissions = session.scalars(reset.returning(InterestSubmission.digest)).all()
-    if reset_submissions and prospect.has_unverified_email:
+    forms = update(InterestSubmission).filter_by(prospect_id=prospect.id)
+    reset = forms.values(is_proven=False, confirmed_at=None, confirmed_notice_version=None)
+    wishes_for_mail = session.scalars(reset.returning(InterestSubmission.wants_mail)).all()
+    if any(wishes_for_mail) and prospect.has_unverified_email:
         outbox.append(session, MailRequested(kind="subscription", to_ids=[prospect.id]))

@@ -9,7 +9,7 @@ a batch of members then takes these steps, in order:
 4. `mark_joined` closes the prospects, and clears their personal data and recruiters.
 
 Somebody who joins through the public form may have further prospect records, for example in another
-branch. `link_prospects` closes those.
+branch. `link_prospects` closes those, and the prospects of a member's proven forms.
 """
 
 from collections.abc import Collection
@@ -116,6 +116,7 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
 
     Other services learn of the named prospect from `member_joined`, but these need their own event.
     """
+    prospects = [prospect for prospect in prospects if prospect.status != "joined"]
     _hand_over_to_members(session, {prospect.id: member.id for prospect in prospects})
     for prospect in prospects:
         prospect.status = "joined"
@@ -127,10 +128,15 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
 
 
 def _hand_over_to_members(session: Session, member_of_prospect: dict[UUID, UUID]) -> None:
-    """Copy the prospects' bounce flags to the members, and delete their forms and search words."""
+    """Copy the prospects' bounce flags to the members, and delete their search words and forms.
+
+    A form that made a sign-up is kept, so that its sender can still withdraw that.
+    """
     copy_bounces(session, member_of_prospect)
-    for model in (InterestSubmission, ProspectNameWord):
-        session.execute(delete(model).where(model.prospect_id.in_(member_of_prospect)))
+    ids = list(member_of_prospect)
+    session.execute(delete(ProspectNameWord).where(ProspectNameWord.prospect_id.in_(ids)))
+    forms = delete(InterestSubmission).where(InterestSubmission.prospect_id.in_(ids))
+    session.execute(forms.filter_by(signup_id=None))
 
 
 def reassign_prospect(session: Session, from_id: UUID, into_id: UUID) -> None:

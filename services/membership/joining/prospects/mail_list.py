@@ -12,7 +12,12 @@ from infra.contracts.recipients import AudienceRequest
 from infra.localisation import clock
 from infra.programme.retention import RETENTION
 from infra.programme.tree import Tree
-from services.membership.joining.prospects.models import OPEN_STATUSES, InterestSubmission, Prospect
+from services.membership.joining.prospects.models import (
+    OPEN_STATUSES,
+    InterestSubmission,
+    Prospect,
+    has_form_condition,
+)
 from services.membership.joining.prospects.queries import to_contact_condition
 from services.membership.joining.prospects.retention import delete_prospect
 from services.membership.joining.prospects.use_cases import blind_index_of_mailbox
@@ -22,8 +27,8 @@ from services.membership.member_details.same_person import same_first_name_condi
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import word_condition
 
-_CONFIRMED_CONDITION = ~Prospect.has_unverified_email | exists().where(
-    InterestSubmission.prospect_id == Prospect.id, InterestSubmission.confirmed_at.is_not(None)
+_CONFIRMED_CONDITION = ~Prospect.has_unverified_email | has_form_condition(
+    InterestSubmission.confirmed_at.is_not(None)
 )
 
 

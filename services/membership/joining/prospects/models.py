@@ -8,7 +8,15 @@ from datetime import date, datetime
 from typing import TypedDict
 from uuid import UUID
 
-from sqlalchemy import JSON, ColumnElement, LargeBinary, String, false
+from sqlalchemy import (
+    JSON,
+    ColumnElement,
+    ColumnExpressionArgument,
+    LargeBinary,
+    String,
+    exists,
+    false,
+)
 from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
@@ -180,7 +188,7 @@ class InterestSubmission(Base):
     token. `person_index` is a blind index that matches later submissions by the same person.
 
     A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
-    prospect's personal data is erased.
+    prospect is erased. When they join, it is kept only if it has a sign-up that can be withdrawn.
 
     `wants_mail` asks for mailings. Anybody can tick that box, so the request counts as consent only
     from `confirmed_at`, when the owner of the e-mail address used the link that was mailed to it.
@@ -206,3 +214,12 @@ class InterestSubmission(Base):
     has_same_name: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The prospect had no phone number before this form.
     added_phone: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The owner of the prospect's e-mail address has confirmed the form. See `proven_forms.py`.
+    is_proven: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The prospect that the form had until it was proven, and whose id is in the mailed links.
+    merged_from: Mapped[UUID | None]
+
+
+def has_form_condition(form_condition: ColumnExpressionArgument[bool]) -> ColumnElement[bool]:
+    """SQL condition: one of the prospect's interest forms meets `form_condition`."""
+    return exists().where(InterestSubmission.prospect_id == Prospect.id, form_condition)

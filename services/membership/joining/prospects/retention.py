@@ -5,13 +5,17 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import ColumnElement, delete, select, update
 from sqlalchemy.orm import Session
 
+from infra.contracts.export_sections import Section, by_day
+from infra.contracts.privacy import Rows
 from infra.database.job_records import take_batch
 from infra.database.receipts import erase_receipts
+from infra.domain.organisation.units import load_tree
 from infra.events import outbox
 from infra.localisation import clock
+from infra.programme.tree import ROOT
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.events import ProspectErased
 from services.membership.joining.prospects.models import (
@@ -20,12 +24,17 @@ from services.membership.joining.prospects.models import (
     InterestSubmission,
     Prospect,
 )
-from services.membership.joining.prospects.queries import without_members
+from services.membership.joining.prospects.queries import decrypt_prospect, without_members
 from services.membership.member_details.contact_flags import delete_flags
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.matches import is_trusted_in
 from services.membership.member_details.member import Member
 from services.membership.member_details.name_index import erase_prospect_names
 from services.membership.member_details.permissions import UnitAccessCheck
-from services.membership.member_details.same_person import same_person_condition
+from services.membership.member_details.same_person import (
+    same_person_condition,
+    same_sender_condition,
+)
 from services.membership.member_details.vault import Vault
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
@@ -46,6 +55,19 @@ ERASED_VALUES: Mapping[str, object] = {
     "first_name_index": None,
     "invited_by": None,
 }
+FORM_REQUESTS = Section(
+    select(
+        InterestSubmission.sent_at,
+        InterestSubmission.wish,
+        InterestSubmission.activity_id,
+        InterestSubmission.notice_version,
+        InterestSubmission.is_proven,
+        InterestSubmission.wants_mail,
+        InterestSubmission.confirmed_at,
+        InterestSubmission.confirmed_notice_version,
+    ),
+    InterestSubmission.prospect_id,
+)
 
 
 def delete_old_prospects(session: Session, before: date, limit: int = 500) -> int:
@@ -98,13 +120,41 @@ def delete_same_person(
     _erase(session, prospects, status=DELETED)
 
 
-def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the records from a member's time as a prospect, for their personal data export.
+def find_unlinked_prospects(session: Session, member: Member, *, is_own: bool) -> list[UUID]:
+    """Return the prospects who are the member but have not been linked, for the member's export.
 
-    The records have no name or contact details, because those are erased when a prospect joins.
+    Members can give any telephone number, so their own export goes by the e-mail address alone, and
+    an officer's keeps to the officer's units. Details that a unit entered count only in that unit.
     """
-    rows: list[Mapping[str, object]] = []
-    for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():
+    tree = load_tree(session)
+    same_condition = same_sender_condition if is_own else same_person_condition
+    reach = ROOT if is_own else caller_unit() or ROOT
+    query = select(Prospect.id, Prospect.unit).where(same_condition(Prospect, member))
+    return [
+        prospect_id
+        for prospect_id, unit in session.execute(query)
+        if tree.within(unit, reach) and is_trusted_in(tree, member.identified_by, unit)
+    ]
+
+
+def export_prospects(session: Session, vault: Vault, member_id: UUID) -> Rows:
+    """Return the records from a member's time as a prospect, whose details went at the joining."""
+    return _export(session, vault, Prospect.member_id == member_id)
+
+
+def export_unlinked_prospects(session: Session, vault: Vault, ids: Collection[UUID]) -> Rows:
+    return _export(session, vault, Prospect.id.in_(ids) & Prospect.member_id.is_(None))
+
+
+def _export(session: Session, vault: Vault, condition: ColumnElement[bool]) -> Rows:
+    rows: Rows = []
+    for prospect in session.scalars(select(Prospect).where(condition)).all():
+        details: dict[str, object] = {}
+        if prospect.personal:
+            details["personal"] = decrypt_prospect(vault, prospect)
+        # An officer may make the export, and must not see when the person was online.
+        if forms := by_day({"forms": FORM_REQUESTS.read(session, [prospect.id])})["forms"]:
+            details["form_requests"] = forms
         query = select(RecruitmentContact).where(RecruitmentContact.prospect_id == prospect.id)
         contacts = session.scalars(query.where(~RecruitmentContact.voided).order_by(*ASK_ORDER))
         consent_at = prospect.consent_at
@@ -122,6 +172,7 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
                 "asks": [
                     {"asked_on": contact.asked_on, "answer": contact.answer} for contact in contacts
                 ],
+                **details,
             }
         )
     return rows

@@ -9,6 +9,7 @@ the wish `join`, and a consent from 10 May. If she withdraws the second form, th
 
 The exception is a prospect who was also registered in another way, by an officer or by signing a
 petition. `Prospect.confirmed` is then true, and the prospect is kept without any submissions.
+So is one who has become a member.
 """
 
 from collections.abc import Collection
@@ -74,7 +75,7 @@ def summarise_submissions(prospect: Prospect, submissions: list[InterestSubmissi
 def withdraw_interest(session: Session, vault: Vault, token: str) -> None:
     """Delete the submission that was sent with this token, if it still exists.
 
-    The submission is already gone if the person has joined the party.
+    Once the person is a member, only a submission with a sign-up exists.
     """
     withdraw_submission(session, vault, digest(token))
 
@@ -96,7 +97,7 @@ def discard_submissions(session: Session, vault: Vault, prospect: Prospect) -> b
     if prospect.status == WITHDRAWN:
         return False
     submissions = submissions_of(session, [prospect.id])
-    if submissions:
+    if submissions and prospect.status != "joined":
         _delete_submissions(session, vault, prospect, deleted=submissions, remaining=[])
         return True
     # Only a prospect who once had submissions is `confirmed`, so this call is then a repeat.
@@ -124,12 +125,8 @@ def _delete_submissions(
     remaining: list[InterestSubmission],
 ) -> None:
     """Delete submissions, and erase the prospect if nothing else has registered the person."""
-    if not remaining and not prospect.confirmed:
-        # After a merge of units, `counted_in` is the former unit, which counted the prospect.
-        unit = prospect.counted_in or prospect.unit
-        event = from_attributes(ProspectWithdrawn, prospect, prospect_id=prospect.id, unit=unit)
-        outbox.append(session, event)
-        withdraw_prospect(session, prospect.id)
+    if not (remaining or prospect.confirmed or prospect.status == "joined"):
+        erase_sender(session, prospect)
         return
     # Submissions for the same activity share one sign-up, which ends with the last of them.
     kept_signup_ids = {submission.signup_id for submission in remaining}
@@ -140,13 +137,24 @@ def _delete_submissions(
         if submission.activity_id and submission.signup_id:
             outbox.append(session, from_attributes(ProspectSignupWithdrawn, submission))
     for submission in deleted:
-        if submission.added_phone:
+        if submission.added_phone and prospect.personal:
             _take_back_phone(vault, prospect, submission, remaining)
         for name in ORIGINS:
             if getattr(prospect, name) == getattr(submission, name):
                 setattr(prospect, name, None)
         session.delete(submission)
     summarise_submissions(prospect, remaining)
+
+
+def erase_sender(session: Session, prospect: Prospect, into_id: UUID | None = None) -> None:
+    """Erase a locked prospect whose forms were withdrawn, or moved to the prospect `into_id`."""
+    # After a merge of units, `counted_in` is the former unit, which counted the prospect.
+    unit = prospect.counted_in or prospect.unit
+    event = from_attributes(
+        ProspectWithdrawn, prospect, prospect_id=prospect.id, unit=unit, into_id=into_id
+    )
+    outbox.append(session, event)
+    withdraw_prospect(session, prospect.id)
 
 
 def _take_back_phone(

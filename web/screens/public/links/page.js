@@ -5,6 +5,7 @@ import { t } from "../../../texts/public/index.js";
 import { button } from "../../../ui/layout.js";
 /** @import { PublicContext, Screen } from "../../../types.js" */
 import { getHashParam } from "../../../ui/url.js";
+import { createConfirmationView } from "./confirmation.js";
 import { createRemovalView } from "./removal.js";
 import { createSubscriptionView } from "./subscription.js";
 import { createWithdrawalView } from "./withdrawal.js";
@@ -14,7 +15,9 @@ export default function personalLink({ path }) {
   addEventListener("hashchange", () => location.reload());
   const onward = button(t("meet.to_activities"), path.unit ? `${publicPaths.meet}/${path.unit}` : publicPaths.meet);
   const guestToken = getHashParam("s");
+  const confirmationToken = getHashParam("g");
   const subscriptionToken = getHashParam("m");
   if (guestToken !== null) return createWithdrawalView(guestToken, onward);
+  if (confirmationToken !== null) return createConfirmationView(confirmationToken, onward);
   return subscriptionToken === null ? createRemovalView(onward) : createSubscriptionView(subscriptionToken, onward);
 }

@@ -56,7 +56,7 @@ export default {
   "meet.subscribe_again":
     "The link is incomplete, or the request has been withdrawn. You can send a new one on our page.",
   "meet.subscribed": "Thank you! Your e-mail address is confirmed",
-  "meet.subscribed_about": 
+  "meet.subscribed_about":
     "You will now get our invitations and news. If you are already a member here, we will not call you about joining. Your own pages say whom to contact.",
   "meet.activity_over": "That activity is over, or was cancelled.",
   "meet.remove": "Delete my details",

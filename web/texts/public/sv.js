@@ -57,7 +57,7 @@ export default {
   "meet.subscribe_again":
     "Länken är ofullständig, eller så har din förfrågan tagits bort. Du kan skicka en ny på vår sida.",
   "meet.subscribed": "Tack! Din e-postadress är bekräftad",
-  "meet.subscribed_about": 
+  "meet.subscribed_about":
     "Nu får du våra inbjudningar och nyheter. Är du redan medlem här ringer vi inte om att gå med. På dina egna sidor står vem du kan kontakta.",
   "meet.activity_over": "Mötet har varit, eller är inställt.",
   "meet.remove": "Ta bort mina uppgifter",

@@ -83,7 +83,7 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     if request.signatures is not None:
         activity.signatures = request.signatures
     is_first_report = activity.hold(request.held_on)
-    present = _resolve_present_members(session, request.member_ids)
+    present = _resolve_present_members(session, activity, request)
 
     before = published_id_by_member(session, activity)
     if request.absent:
@@ -114,7 +114,7 @@ def is_recorded(session: Session, activity: Activity, request: AttendanceRequest
     """Return whether the request would change nothing, as when it is repeated."""
     attendees = get_attendees(session, activity)
     recorded_ids = {*attendees.member_ids, *attendees.prospect_ids}
-    present = _resolve_present_members(session, request.member_ids)
+    present = _resolve_present_members(session, activity, request)
     present_ids = {*present.values(), *request.prospect_ids}
     return (
         activity.status == "held"
@@ -133,11 +133,23 @@ def _check_request(activity: Activity, request: AttendanceRequest) -> None:
         raise invalid("absent", "A person is both present and absent. Name them only once.")
 
 
-def _resolve_present_members(session: Session, member_ids: Sequence[UUID]) -> dict[UUID, UUID]:
-    """Map each id to the id after merges, without erased members. Refuses unknown ids."""
-    ids_by_field = {f"member_ids.{index}": member_id for index, member_id in enumerate(member_ids)}
-    current_ids = resolve_known_members(session, ids_by_field)
-    return {record_id: member_id for record_id, member_id in current_ids.items() if member_id}
+def _resolve_present_members(
+    session: Session, activity: Activity, request: AttendanceRequest
+) -> dict[UUID, UUID]:
+    """Map each named member's id to the id after merges. Refuses unknown ids.
+
+    Erased members are left out, and so are those who are counted as guests, and have joined since.
+    """
+    ids = {f"member_ids.{index}": member_id for index, member_id in enumerate(request.member_ids)}
+    current_ids = resolve_known_members(session, ids)
+    stored = select(ProspectAttendance.prospect_id).filter_by(activity_id=activity.id)
+    guest_ids = {*session.scalars(stored), *request.prospect_ids} - set(request.absent)
+    joined_ids = resolve_member_ids(session, set(_member_ids_of_joined(session, guest_ids)))
+    return {
+        record_id: member_id
+        for record_id, member_id in current_ids.items()
+        if member_id and member_id not in joined_ids.values()
+    }
 
 
 def _add_members(

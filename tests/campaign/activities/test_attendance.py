@@ -75,6 +75,19 @@ def test_guest_who_joins_has_attended_but_stays_a_guest(session: Session) -> Non
     assert [event["member_id"] for event in voided] == [str(ANNA)] * 2
 
 
+def test_guest_who_has_joined_is_not_counted_as_a_member_too(session):
+    activity = make_activity(session, **past_times())
+    prospect_id = uuid4()
+    attend(session, activity, prospect_ids=[prospect_id], guests=1)
+    move_prospect_records(session, [(prospect_id, ANNA)])
+
+    attend(session, activity, ANNA)
+    assert held_counts(session) == [(2, 0, 1)]
+
+    attend(session, activity, ANNA, absent=[prospect_id], guests=0)
+    assert held_counts(session)[-1] == (3, 1, 0)
+
+
 def test_report_from_an_old_page_is_refused_but_its_repetition_is_not(session: Session) -> None:
     activity = make_activity(session, **past_times())
     for _ in range(2):

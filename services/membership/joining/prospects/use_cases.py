@@ -31,7 +31,7 @@ from services.membership.joining.prospects.models import (
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.name_index import replace_prospect_name
-from services.membership.member_details.name_words import first_name_of
+from services.membership.member_details.name_words import first_name_of, typed_words
 from services.membership.member_details.request_details import union_data
 from services.membership.member_details.same_person import same_person_condition
 from services.membership.member_details.vault import Vault
@@ -95,8 +95,8 @@ def _renew_same_person(
     _merge_registration(vault, same_person, requested)
     if request.phone is not None:
         release_phone_from_forms(session, same_person)
-    if request.name is not None:
-        replace_prospect_name(session, vault, same_person.id, request.name)
+    if name := decrypt_personal(vault, same_person).get("name"):
+        replace_prospect_name(session, vault, same_person.id, name)
     return same_person
 
 
@@ -185,13 +185,19 @@ def _lock_same_person(session: Session, requested: Prospect) -> Prospect | None:
 
 
 def _merge_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
-    """Merge a repeat registration into the existing prospect. New details replace old ones."""
+    """Merge a repeat registration into the existing prospect. New details replace old ones.
+
+    A name without a new word does not, such as "Berg, Karin" or "Karin" for Karin Berg.
+    """
     new = {
         name: value
         for name, value in decrypt_personal(vault, requested).items()
         if value is not None
     }
-    prospect.personal = vault.encrypt(decrypt_personal(vault, prospect) | cast("ProspectData", new))
+    stored = decrypt_personal(vault, prospect)
+    if typed_words(str(new.get("name", ""))) <= typed_words(stored.get("name") or ""):
+        new.pop("name", None)
+    prospect.personal = vault.encrypt(stored | cast("ProspectData", new))
     if prospect.from_public_form:
         # The interest form is no longer the only source, so withdrawing it will keep the prospect.
         prospect.confirmed = True

@@ -35,6 +35,7 @@ def test_repeat_registration_adds_details_to_existing_prospect(
     assert prospect.registered_on == CONSENT.date()
     assert prospect.heard_on == LATER.date()
     assert decrypt_prospect(vault, prospect)["phone"] == "+46701112233"
+    assert decrypt_prospect(vault, prospect)["name"] == "Anna Ek"
     assert (
         create_prospect(database, vault, name=None, email=None, phone="+46701112233").id == first.id
     )

@@ -1,10 +1,11 @@
 """Validates and counts the audience of a mailing or an invitation."""
 
 from dataclasses import replace
+from uuid import UUID
 
 from sqlalchemy import select
 
-from infra.contracts.recipients import COUNT_AUDIENCE, MAX_IDS, AudienceRequest
+from infra.contracts.recipients import COUNT_AUDIENCE, LIST_AUDIENCE, MAX_IDS, AudienceRequest
 from infra.core.chunks import in_chunks
 from infra.core.errors import invalid
 from infra.database import Database
@@ -55,11 +56,7 @@ def count_audience(
 ) -> dict[str, int]:
     """Count the members who would get a mailing, and those who would not, by reason."""
     counts = lookups.ask(COUNT_AUDIENCE, audience)
-    query = select(Choice.person_id).where(Choice.name == CHOICE_OF[sent_as], ~Choice.wanted)
-    if audience.member_ids:
-        query = query.where(Choice.person_id.in_(audience.member_ids))
-    with database.read_only() as session:
-        opted_out = session.scalars(query).all()
+    opted_out = _list_opted_out(database, audience, sent_as)
     unsubscribed = sum(
         lookups.ask(COUNT_AUDIENCE, replace(audience, member_ids=ids)).reachable
         for ids in in_chunks(opted_out, MAX_IDS)
@@ -70,3 +67,22 @@ def count_audience(
         "bounced_before": counts.bounced_before,
         "unsubscribed": unsubscribed,
     }
+
+
+def list_skipped(
+    database: Database, lookups: Lookups, audience: AudienceRequest, sent_as: str
+) -> list[UUID]:
+    """Return those of the audience's `member_ids` who would not get a mailing."""
+    if not audience.member_ids:
+        return []
+    reached = set(lookups.ask(LIST_AUDIENCE, audience).reachable)
+    reached -= set(_list_opted_out(database, audience, sent_as))
+    return [member_id for member_id in audience.member_ids if member_id not in reached]
+
+
+def _list_opted_out(database: Database, audience: AudienceRequest, sent_as: str) -> list[UUID]:
+    query = select(Choice.person_id).where(Choice.name == CHOICE_OF[sent_as], ~Choice.wanted)
+    if audience.member_ids:
+        query = query.where(Choice.person_id.in_(audience.member_ids))
+    with database.read_only() as session:
+        return list(session.scalars(query))

@@ -155,9 +155,13 @@ class MailingEntrypoints(MailBase):
         message = stored or new_invitation(self.lookups(), tree, self.caller, body)
         # Counting asks membership, which can fail, so it comes before anything is stored.
         sent_as = "summons" if message.is_summons else "invitation"
-        audience = self._count(audiences.audience_of_invitation(message, body), sent_as)
+        invited = audiences.audience_of_invitation(message, body)
+        audience = self._count(invited, sent_as)
+        skipped_ids = audiences.list_skipped(self.database, self.lookups(), invited, sent_as)
         created = self._replay(tree, body) if stored else self._create(tree, message)
-        started = schemas.StartedInvitation(**vars(created.value), audience=audience)
+        started = schemas.StartedInvitation(
+            **vars(created.value), audience=audience, skipped_ids=skipped_ids
+        )
         return Created(started, is_new=created.is_new)
 
     @http("GET", "/fee-reminders/preview", "membership:fees")

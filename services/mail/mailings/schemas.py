@@ -209,6 +209,8 @@ class StartedInvitation(MessageResponse):
     """An invitation that has been accepted for sending.
 
     `audience` says how many of the invited can get it now, and why the others cannot.
+    `skipped_ids` lists those others, if the request had `member_ids`.
     """
 
     audience: AudienceResponse
+    skipped_ids: list[UUID]

@@ -82,7 +82,7 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
     assert counts["recipients"] == 1
 
 
-def test_invitation_says_how_many_of_the_chosen_it_cannot_reach(mail: MailSystem) -> None:
+def test_invitation_says_which_of_the_chosen_it_cannot_reach(mail: MailSystem) -> None:
     member_ids = [mail.join("2583").id, mail.join("2583", email=None).id]
     request = {"id": str(uuid4()), "kind": "activity", "about_id": mail.plan_activity("2583")}
 
@@ -92,6 +92,7 @@ def test_invitation_says_how_many_of_the_chosen_it_cannot_reach(mail: MailSystem
         )
         assert sent["audience"]["recipients"] == 1
         assert sent["audience"]["no_address"] == 1
+        assert sent["skipped_ids"] == member_ids[1:]
 
 
 def test_invitation_to_a_whole_list_counts_those_whom_it_is_sent_to(mail: MailSystem) -> None:

@@ -142,10 +142,10 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
 
     page.get_by_role("link", name="Välj vilka som bjuds in").click()
     expect(page.get_by_role("listitem").filter(has_text=title)).to_contain_text("2 lediga platser")
-    choose(page, "Alva Ahl")
+    choose(page, "Alva Ahl", "Dan Dahl")
     press_last(page, "Bjud in")
-    choose_session(page, session_id, "Bjud in 1 medlem")
-    expect(page.get_by_label("Välj Alva Ahl")).to_have_count(0)
+    choose_session(page, session_id, "Bjud in 2 medlemmar")
+    expect(page.get_by_text("Nås inte: Dan Dahl.")).to_be_visible()
     eventually(lambda: email in recipients(embedded, title), "the invitation arrives")
     choose(page, "Dan Dahl")
     press_last(page, "Erbjudna muntligt")

@@ -112,8 +112,8 @@ export async function finishOpening(id, unit, values) {
   const asked = t("consultations.asked");
   if (!values.isChecked("mail")) return { successMessage: asked, goTo: url };
   /** @param {Mail["StartedInvitation"]} invitation */
-  function done(invitation) {
-    const invited = confirmInvitation(invitation);
+  async function done(invitation) {
+    const invited = await confirmInvitation(invitation);
     return { ...invited, successMessage: `${asked} ${invited.successMessage}`, goTo: url };
   }
   const stillToDo = t("consultations.not_invited");

@@ -21,7 +21,7 @@ import { ValidationError } from "../../ui/errors.js";
 import { Form } from "../../ui/form.js";
 import { html, nothing } from "../../ui/html.js";
 import { button } from "../../ui/layout.js";
-import { createStaticResource, renderResource } from "../../ui/resource.js";
+import { createStaticResource, refetchAll, renderResource } from "../../ui/resource.js";
 import { readQuery } from "../../ui/url.js";
 import { MessageFields } from "../mail/message_fields.js";
 import { renderNoSession } from "./no_session.js";
@@ -35,7 +35,7 @@ import { sessionChoice } from "./words.js";
  * @property {string} kind The kind of training.
  * @property {string[]} chosen The members' ids.
  * @property {() => Promise<Upcoming[]>} sessions Fetches the sessions to choose from, the best first.
- * @property {(way: Way) => void} [onDone] Called when the offer has been saved.
+ * @property {() => void} [onDone] Called when the offer has been saved.
  */
 /**
  * The list in which the members are selected.
@@ -44,6 +44,9 @@ import { sessionChoice } from "./words.js";
  *   an offer but have not taken the course, and those in the other lists still wait for an offer.
  * @property {() => void} chooseAll
  */
+
+/** An invited member leaves the server's list only when their mail has been sent, so the screen asks again. */
+const REFETCH_AFTER_MS = [1000, 3000, 10_000, 30_000];
 
 /** @param {Selection & MemberList} selection */
 export function renderOfferButtons(selection) {
@@ -106,7 +109,8 @@ export function openOfferDialog(way, { unit, kind, chosen: memberIds, sessions: 
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     async save(values) {
       const result = await makeOffer(values);
-      onDone?.(way);
+      onDone?.();
+      if (way === "invite") for (const delay of REFETCH_AFTER_MS) setTimeout(refetchAll, delay);
       return result;
     },
     formatError: formatEnrolmentError,

@@ -13,7 +13,6 @@
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Column } from "../../ui/table.js" */
-/** @import { Way } from "../../features/courses/offers.js" */
 /** @import { Upcoming } from "../../features/courses/words.js" */
 import { get, getAll } from "../../api/client.js";
 import { COURSE_PURPOSES, withNames } from "../../features/courses/names.js";
@@ -169,28 +168,11 @@ function renderNameCell(obligation, unit) {
   return withUnit(renderPersonLink(obligation.member_id, obligation.name), obligation.unit, unit);
 }
 
-/** @type {(filter: Filter, unit: Unit, isInvited: (obligation: Obligation) => boolean) => Column<Obligation>[]} */
-function columns(filter, unit, isInvited) {
-  const day = dayColumn(filter);
-  const mark = html` ${tag(t("courses.just_invited"), "success")}`;
-  return [
-    { label: t("calls.name"), cell: (obligation) => renderNameCell(obligation, unit) },
-    {
-      ...day,
-      cell: (obligation) => (isInvited(obligation) ? html`${day.cell(obligation)}${mark}` : day.cell(obligation)),
-    },
-  ];
-}
+/** @param {Obligation} obligation A member without a name has moved away. */
+const canOffer = ({ name }) => name !== undefined;
 
 /** The table of members, with the buttons that offer training to the selected ones. */
 class MemberList {
-  /**
-   * The ids of the rows whose members were just invited. The server lists them until the mail has been sent, so
-   * meanwhile they get a mark and cannot be invited again.
-   * @type {Set<string>}
-   */
-  invitedIds = new Set();
-
   /**
    * @param {Filter} filter
    * @param {Unit} unit
@@ -215,22 +197,16 @@ class MemberList {
       label: t(`courses.stage.${filter.stage}`),
       key: (obligation) => obligation.id,
       // `checkboxLabel` returns the label of the row's checkbox, or null for a row without one.
-      checkboxLabel: (obligation) => (this.canOffer(obligation) ? (obligation.name ?? null) : null),
-      columns: columns(filter, unit, ({ id }) => this.invitedIds.has(id)),
+      checkboxLabel: (obligation) => obligation.name ?? null,
+      columns: [{ label: t("calls.name"), cell: (obligation) => renderNameCell(obligation, unit) }, dayColumn(filter)],
       empty: emptyState(t(`courses.empty.${filter.stage}`)),
     });
-  }
-
-  /** @param {Obligation} obligation */
-  canOffer({ id, name }) {
-    const hasMovedAway = name === undefined;
-    return !hasMovedAway && !this.invitedIds.has(id);
   }
 
   /** Returns the selected rows whose members can be offered the training. */
   chosen() {
     const loaded = this.members.value?.items ?? [];
-    return loaded.filter((obligation) => this.canOffer(obligation) && this.table.selected.has(obligation.id));
+    return loaded.filter((obligation) => canOffer(obligation) && this.table.selected.has(obligation.id));
   }
 
   /** @param {number | undefined} total */
@@ -243,25 +219,14 @@ class MemberList {
 
   /** @param {Obligation[]} shown */
   buttons(shown) {
-    const invitable = shown.filter((obligation) => this.canOffer(obligation));
+    const invitable = shown.filter(canOffer);
     if (!invitable.length) return nothing;
-    const chosen = this.chosen();
     return renderOfferButtons({
       ...this.filter,
-      chosen: chosen.map(({ member_id }) => member_id),
+      chosen: this.chosen().map(({ member_id }) => member_id),
       sessions: () => fetchSessions(this.filter),
       chooseAll: () => this.table.select(invitable),
-      onDone: (way) => this.finishOffer(way, chosen),
+      onDone: () => this.table.selected.clear(),
     });
-  }
-
-  /**
-   * Clears the selection after an offer. Only an invitation needs a mark, because the other ways are recorded at once.
-   * @param {Way} way
-   * @param {Obligation[]} chosen
-   */
-  finishOffer(way, chosen) {
-    if (way === "invite") for (const { id } of chosen) this.invitedIds.add(id);
-    this.table.selected.clear();
   }
 }

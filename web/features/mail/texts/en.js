@@ -29,6 +29,8 @@ export default {
   },
   "invite.would_reach": { one: "Today it would reach one person.", other: "Today it would reach {count} people." },
   "invite.nobody": "The invitation reaches nobody by e-mail.",
+  "invite.skipped.names": "Not reached: {names}.",
+  "invite.skipped.some_names": "Not reached: {names} and others.",
   "invite.skipped.no_address": {
     one: "One person has no working e-mail address, and is skipped.",
     other: "{count} people have no working e-mail address, and are skipped.",

@@ -25,6 +25,8 @@ export default {
   "invite.done": { one: "Inbjudan är på väg till en person.", other: "Inbjudan är på väg till {count} personer." },
   "invite.would_reach": { one: "I dag skulle den nå en person.", other: "I dag skulle den nå {count} personer." },
   "invite.nobody": "Inbjudan når ingen med e-post.",
+  "invite.skipped.names": "Nås inte: {names}.",
+  "invite.skipped.some_names": "Nås inte: {names} med flera.",
   "invite.skipped.no_address": {
     one: "En person saknar fungerande e-postadress och hoppas över.",
     other: "{count} personer saknar fungerande e-postadress och hoppas över.",

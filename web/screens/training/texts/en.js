@@ -24,7 +24,6 @@ export default {
   "courses.see_goals": "See this year's shares under Goals",
   "courses.moved_away": "A member who has moved",
   "courses.late_now": "Of whom late",
-  "courses.just_invited": "Invitation on its way",
   "courses.waiting": { one: "{count} waiting", other: "{count} waiting" },
   "courses.is_cancelled": "Cancelled",
   "courses.when": "When",

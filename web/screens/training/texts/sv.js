@@ -24,7 +24,6 @@ export default {
   "courses.see_goals": "Se årets andelar under Mål",
   "courses.moved_away": "En medlem som har flyttat",
   "courses.late_now": "Varav försenade",
-  "courses.just_invited": "Inbjudan på väg",
   "courses.waiting": { one: "{count} i kö", other: "{count} i kö" },
   "courses.is_cancelled": "Inställt",
   "courses.when": "När",

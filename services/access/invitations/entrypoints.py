@@ -193,7 +193,8 @@ class InvitationEntrypoints(AccessBase):
             unit=invitation.unit,
         )
         self.send_secret(message)
-        self._update_invitation(invitation.id, state="invited")
+        with self.database.transaction() as session:
+            use_cases.mark_mailed(session, invitation)
 
     def _update_invitation(self, invitation_id: UUID, **values: object) -> bool:
         """Update an invitation. Returns False if it has already been used or replaced."""

@@ -41,7 +41,8 @@ class Invitation(Base):
 class InvitationIssued(AccessEvent, subject="member/{member_id}"):
     """A member was invited to register a passkey for their roles in `unit` and below.
 
-    If the `cause` is `reset` or `setup`, the member's passkeys and sessions were also revoked.
+    If the `cause` is `appointment`, the invitation has been mailed. If it is `reset` or `setup`,
+    the member's passkeys and sessions were revoked, whether or not the member can be mailed.
     `sender_id` is the member who asked for a reset, and is omitted if no member did.
     """
 

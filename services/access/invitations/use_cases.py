@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from uuid import UUID, uuid4
 
-from sqlalchemy import ColumnElement, and_, delete, exists, func, select
+from sqlalchemy import ColumnElement, and_, delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra.core.errors import Conflict, NotFound
@@ -137,14 +137,27 @@ def invite(
         expires_at=now + (SETUP_LIFETIME if cause == "setup" else LIFETIME),
     )
     session.add(invitation)
-    # The event's id is never the caller's choice. The audit log ignores an id that it has seen, so
-    # reusing one would hide a reset.
-    event_id = uuid4() if request_id else invitation.id
+    # An appointment's invitation has no effect until it is mailed, and `mark_mailed` publishes it.
+    if cause != "appointment":
+        # The event's id is never the caller's choice. The audit log ignores an id that it has seen,
+        # so reusing one would hide a reset.
+        _publish(session, invitation, uuid4() if request_id else invitation.id, sender_id)
+    return invitation
+
+
+def mark_mailed(session: Session, invitation: Invitation) -> None:
+    session.execute(update(Invitation).filter_by(id=invitation.id).values(state="invited"))
+    if invitation.cause == "appointment":
+        _publish(session, invitation, invitation.id, None)
+
+
+def _publish(
+    session: Session, invitation: Invitation, event_id: UUID, sender_id: UUID | None
+) -> None:
     event = from_attributes(
         InvitationIssued, invitation, invitation_id=event_id, sender_id=sender_id
     )
     outbox.append(session, event)
-    return invitation
 
 
 def reset_and_invite(

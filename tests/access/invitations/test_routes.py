@@ -69,10 +69,16 @@ def test_invitation_ends_with_its_address(embedded: System) -> None:
     assert member.preview_invitation(token).status_code == 404
 
 
-def test_chair_sees_that_holder_has_no_address(embedded: System) -> None:
+def test_holder_without_address_is_neither_shown_nor_logged_as_invited(embedded: System) -> None:
     member = Member(embedded, email=None)
     member.appoint("registrar", "1280")
     eventually(lambda: member.holder_state() == "no_address", "the invitation is given up")
+    embedded.settle()
+
+    entries = ok(embedded.call("GET", "membership", "/audit?unit=1280"))["items"]
+    kinds = [entry["kind"] for entry in entries if entry["member_id"] == member.member_id]
+    assert "role_started" in kinds
+    assert "invitation_issued" not in kinds
 
 
 def test_holder_who_shares_address_is_not_invited(embedded: System) -> None:

@@ -61,7 +61,7 @@ export default {
   "log.kind.member_pseudonymised": "A member in {unit} was pseudonymised, and got a code name.",
   "log.kind.number_changed": "The number that identifies {name} in {unit} for single sign-on was entered or changed.",
   "log.kind.passkey_registered": "{name} created a passkey for {unit}.",
-  "log.kind.passkeys_reset": "{name} got a new invitation to {unit}, and the old passkeys were revoked.",
+  "log.kind.passkeys_reset": "The access of {name} to {unit} was reset, and any passkeys were revoked.",
   "log.kind.role_ended": "{name} stopped being {role} in {unit}.",
   "log.kind.role_renewed": "{name} got a new term as {role} in {unit}.",
   "log.kind.role_resumed": "{name} got back the role of {role} in {unit}.",

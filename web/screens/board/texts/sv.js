@@ -61,7 +61,7 @@ export default {
   "log.kind.member_pseudonymised": "En medlem i {unit} togs ut ur Samtal och fick ett kodnamn.",
   "log.kind.number_changed": "Numret som {name} i {unit} loggar in med lades in eller ändrades.",
   "log.kind.passkey_registered": "{name} skapade en nyckel för {unit}.",
-  "log.kind.passkeys_reset": "{name} fick en ny inbjudan till {unit}, och de gamla nycklarna slutade gälla.",
+  "log.kind.passkeys_reset": "Inloggningen för {name} i {unit} återställdes, och eventuella nycklar slutade gälla.",
   "log.kind.role_ended": "{name} slutade som {role} i {unit}.",
   "log.kind.role_renewed": "{name} fick en ny mandattid som {role} i {unit}.",
   "log.kind.role_resumed": "{name} fick tillbaka uppdraget som {role} i {unit}.",

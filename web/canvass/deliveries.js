@@ -49,6 +49,14 @@ export async function sendQueue(onSession, mustWait = () => false) {
   }
 }
 
+/**
+ * Sends no items, because the response also says what an officer has voided or taken back since the last one.
+ * @param {(session: Access["TokenResponse"]) => unknown} onSession
+ */
+export async function checkLog(onSession) {
+  if (log.area || log.count) await settle([], await sendAsPhone(onSession, PATH, { items: [] }));
+}
+
 /** Sends as much as a request that outlives the page can take. The request starts before this function returns. */
 export async function sendBeforeLeaving() {
   const { last } = log;
@@ -77,7 +85,7 @@ export async function sendBeforeLeaving() {
  */
 async function settle(items, { results, voided, ended_assignments, needs_new_token }) {
   // Something else may have responded, such as a Wi-Fi's sign-in page.
-  if (!items.every((item, index) => results?.[index]?.id === item.id)) throw new ServiceUnavailableError();
+  if (!results || !items.every((item, index) => results[index]?.id === item.id)) throw new ServiceUnavailableError();
   if (needs_new_token) makeTokenDue();
   await updateLog({ type: "settle", results, voided, ended_assignments });
   afterResponse();

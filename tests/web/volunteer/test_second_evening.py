@@ -179,15 +179,19 @@ def test_houses_are_named_by_their_addresses(phone: Phone) -> None:
     expect(page.locator(".last span")).to_contain_text("Torget 2 – Våning 1, dörr 1")
 
 
-def test_next_report_tells_that_the_reports_were_voided(phone: Phone) -> None:
+@pytest.mark.parametrize("next_step", ["report", "reload"])
+def test_phone_tells_that_the_reports_were_voided(phone: Phone, next_step: str) -> None:
     phone.tap()
     phone.wait_until_sent()
     subject = read_area(phone)["assignment"]["assignee"]
     row = {"unit": phone.link["unit"], "logged_by": subject, "on": str(clock.today())}
     ok(phone.system.call("POST", "campaign", "/conversations/void", {**row, "reason": "withdrawn"}))
 
-    press(phone, "Ingen öppnade")
-    phone.wait_until_sent()
+    if next_step == "report":
+        press(phone, "Ingen öppnade")
+        phone.wait_until_sent()
+    else:
+        phone.page.reload()
 
     expect(phone.page.get_by_text("1 samtal räknas inte längre")).to_be_visible()
     expect(phone.page.locator("h1")).to_have_text("0 samtal i dag")

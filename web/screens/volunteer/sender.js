@@ -11,7 +11,7 @@
  */
 
 import { ApiError, isTokenDue, isTokenRefusal, renewToken, ServiceUnavailableError } from "../../api/requests.js";
-import { onResponse, sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
+import { checkLog, onResponse, sendBeforeLeaving, sendQueue } from "../../canvass/deliveries.js";
 import { deleteStoredData, log, onChangeInOtherTab, syncLog, updateLog } from "../../canvass/queue.js";
 import { readState, saveState } from "../../canvass/storage.js";
 
@@ -40,6 +40,8 @@ export const status = { session: null, access: "unknown", isOnline: true, isWait
 export let rerender = () => {};
 let retryTimer = 0;
 let failuresInARow = 0;
+/** Whether the server has confirmed the area and the count since the volunteer opened the page, or came back to it. */
+let isLogChecked = false;
 
 /** @param {Tap} tap */
 const waitsForTopics = (tap) => Date.now() < (tap.topicsUntil ?? 0);
@@ -50,7 +52,10 @@ const waitsForTopics = (tap) => Date.now() < (tap.topicsUntil ?? 0);
  */
 export function startSending(rerenderPage) {
   rerender = rerenderPage;
-  onResponse(rerender);
+  onResponse(() => {
+    isLogChecked = true;
+    rerender();
+  });
   addEventListener("online", sendDue);
   addEventListener("pagehide", sendOnLeaving);
   addEventListener("click", ({ target }) => {
@@ -58,8 +63,9 @@ export function startSending(rerenderPage) {
     if (isOnLink) sendOnLeaving();
   });
   document.addEventListener("visibilitychange", () => {
-    if (document.hidden) sendOnLeaving();
-    else catchUpWithOtherTabs().then(sendAll);
+    if (document.hidden) return sendOnLeaving();
+    isLogChecked = false;
+    return catchUpWithOtherTabs().then(sendAll);
   });
   onChangeInOtherTab(catchUpWithOtherTabs);
   // Sending renews the token. Keep it fresh, because a page that is closing has no time to renew it.
@@ -124,6 +130,8 @@ async function trySending(mustWait) {
   try {
     if (status.access !== "open" || isTokenDue()) await storeSession(await renewToken());
     await sendQueue(storeSession, mustWait);
+    if (!isLogChecked) await checkLog(storeSession);
+    isLogChecked = true;
     // A response can ask for a new token, which says if the canvass or the access has ended.
     if (isTokenDue()) await storeSession(await renewToken());
     if (status.session?.ended) await forgetArea();

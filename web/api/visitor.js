@@ -93,23 +93,29 @@ export const typed = new Memory(null, "visitor");
 export const confirmed = new Memory(null, "confirmed");
 
 /**
- * `typed`, `confirmed` and `receipts` on their way to the next page.
- * @type {Memory<[Person | null, Confirmed | null, Receipt[] | null]>}
+ * The token of the visitor's latest sign-up or request for a call, which links that request to them if they join.
+ * @type {Memory<string>}
+ */
+export const requestToken = new Memory(null, "request_token", DAY_MS);
+
+/**
+ * `typed`, `confirmed` and `requestToken` on their way to the next page.
+ * @type {Memory<[Person | null, Confirmed | null, string | null]>}
  */
 const carried = new Memory("sessionStorage", "carried", MINUTE_MS);
 
 /** Lets the next page use the visitor's details. Call it when they follow a link that a thank-you offers. */
 export function carryVisitor() {
-  carried.write([typed.read(), confirmed.read(), receipts.read()]);
+  carried.write([typed.read(), confirmed.read(), requestToken.read()]);
 }
 
 /** Takes over the details that the previous page has carried here, and deletes them from the storage. */
 export function receiveVisitor() {
-  const [person = null, confirmation = null, sent = null] = carried.read() ?? [];
+  const [person = null, confirmation = null, token = null] = carried.read() ?? [];
   carried.write(null);
   typed.write(person);
   confirmed.write(confirmation);
-  receipts.write(sent);
+  requestToken.write(token);
 }
 
 export const CONFIRMED_KEY = "confirmed";
@@ -140,23 +146,6 @@ export const conversation = new Memory("sessionStorage", "conversation", MONTH_M
  * @type {Memory<boolean>}
  */
 export const isSignedIn = new Memory("localStorage", "joined", 3 * MONTH_MS);
-
-/**
- * `isSignedUp` is true if the page knows that a sign-up counts, and `awaitsMail` if a mail will tell.
- * @typedef {{token: string | null, unit: string, title: string, about: string, dates: string[], wantsMail: boolean, isSignedUp?: boolean, awaitsMail?: boolean}} Receipt
- */
-
-/**
- * What the visitor has sent, the latest first. Only this page has the receipts, whose tokens withdraw the requests.
- * @type {Memory<Receipt[]>}
- */
-export const receipts = new Memory(null, "receipts", DAY_MS);
-
-/**
- * The ids of the activities for which this tab has sent a form.
- * @type {Memory<string[]>}
- */
-export const signedUp = new Memory("sessionStorage", "signed_up", DAY_MS);
 
 export const visitor = () => typed.read() ?? confirmed.read();
 

@@ -85,8 +85,33 @@ const headersFor = ({ token }) => ({ Authorization: `Bearer ${token}` });
 /** The id of the member whom the form "own" names. */
 let shownMemberId = "";
 
-/** Shows a signed-in member the form "own", which has no fields for contact details, in place of the guest's form. */
-export async function offerOwnSignup() {
+/**
+ * Returns the member's sign-up, if there is one and the calendar answers. Signing up twice does no harm.
+ *
+ * @param {Access["PersonToken"]} grant
+ * @param {string} activityId
+ */
+async function fetchOwnSignup(grant, activityId) {
+  let cursor = "";
+  do {
+    /** @type {Campaign["OwnActivityPage"] | null} */
+    const page = await callApi(`/campaign/me/activities?limit=200${cursor}`, undefined, headersFor(grant)).catch(
+      () => null,
+    );
+    const activity = page?.items.find(({ id }) => id === activityId);
+    if (activity) return activity.signup;
+    cursor = page?.next ? `&cursor=${encodeURIComponent(page.next)}` : "";
+  } while (cursor);
+  return null;
+}
+
+/**
+ * Shows a signed-in member their sign-up, or else the form "own", which has no fields for contact details, in place of
+ * the guest's form.
+ *
+ * @param {string} activityId
+ */
+export async function offerOwnSignup(activityId) {
   try {
     const grant = await fetchGrant();
     if (!grant) return;
@@ -98,6 +123,8 @@ export async function offerOwnSignup() {
       link.textContent = link.dataset.signedIn ?? "";
       link.setAttribute("href", "/me");
     }
+    const signup = await fetchOwnSignup(grant, activityId);
+    updateValues({ hasOwnSignup: Boolean(signup), isWaiting: signup?.status === "waiting" });
   } catch (error) {
     // The guest's form stays, and does what it says.
     if (!(error instanceof Refusal)) throw error;

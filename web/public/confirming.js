@@ -126,8 +126,6 @@ function buildJoiningRequest(form) {
   const optional = (name) => textOf(form, name) || null;
   // A conversation with a volunteer at the door may have brought the visitor here.
   const source = stored.conversation.read() ? "conversation" : "digital";
-  // The visitor has a receipt for each earlier sign-up or request for a call. Its token links that request to the joiner.
-  const latestReceipt = stored.receipts.read()?.find(({ token }) => token);
   return {
     ...commonFields(form),
     unit: textOf(form, "unit"),
@@ -142,7 +140,7 @@ function buildJoiningRequest(form) {
     union_consent: isChecked(form, "union_consent"),
     consent: true,
     source,
-    interest_token: latestReceipt?.token ?? null,
+    interest_token: stored.requestToken.read(),
   };
 }
 
@@ -339,11 +337,10 @@ function showStepWithBranch(step, unit, values) {
  * @param {string} unit
  */
 function thankJoiner(step, unit) {
-  // The member's link or the conversation that brought the visitor has now been credited.
+  // The member's link, the conversation or the request that brought the visitor has now been credited.
   stored.via.write(null);
   stored.conversation.write(null);
-  // Only somebody who is not yet a member still needs the receipts, with which they can withdraw earlier requests.
-  if (step !== STEP.awaitsApproval) stored.receipts.write(null);
+  stored.requestToken.write(null);
   showStepWithBranch(step, unit);
 }
 

@@ -5,7 +5,6 @@
  *
  *     wish            what the visitor wants: to "join", to "come" to an activity, or to "know_more"
  *     activity        the id of the activity, if the form is a sign-up
- *     later           the ids of a repeating activity's later dates, which the checkbox `series` signs up for too
  *     title, about    the texts for the receipt
  *
  * A receipt is a card that shows what the visitor has sent. The browser makes a random `token` for each request, and the
@@ -15,7 +14,6 @@
  * asks for no contact details.
  */
 
-/** @import { Receipt } from "../api/visitor.js" */
 import * as stored from "../api/visitor.js";
 import { offerOwnSignup, recheckActivity } from "./activity.js";
 import {
@@ -49,6 +47,18 @@ const STEP = {
   thanks: "asked",
   /** Thanks a guest without promising a sign-up. */ received: "received",
 };
+
+/**
+ * `isSignedUp` is true if the page knows that a sign-up counts, and `awaitsMail` if a mail will tell.
+ * @typedef {{token: string | null, unit: string, title: string, about: string, wantsMail: boolean, isSignedUp?: boolean, awaitsMail?: boolean}} Receipt
+ */
+
+/**
+ * What the visitor has sent from this page, the latest first. A later page could not know whether it still holds.
+ *
+ * @type {Receipt[]}
+ */
+let receipts = [];
 
 /**
  * @typedef {object} Attempt
@@ -135,9 +145,8 @@ async function sendInterest(request, receipt) {
  * @returns {Attempt["receipt"]}
  */
 function describeRequest(form, unit) {
-  const { title = "", about = "", activity = "", later = "" } = form.dataset;
-  const laterActivityIds = isChecked(form, "series") ? later.split(" ") : [];
-  return { unit, title, about, dates: [activity, ...laterActivityIds] };
+  const { title = "", about = "" } = form.dataset;
+  return { unit, title, about };
 }
 
 /**
@@ -145,10 +154,8 @@ function describeRequest(form, unit) {
  * @param {string | null} replacedToken
  */
 function storeReceipt(receipt, replacedToken = null) {
-  const earlierReceipts = stored.receipts.read() ?? [];
-  const remaining = earlierReceipts.filter(({ token }) => !token || token !== replacedToken);
-  stored.receipts.write([receipt, ...remaining]);
-  stored.signedUp.write([...(stored.signedUp.read() ?? []), ...receipt.dates]);
+  receipts = [receipt, ...receipts.filter(({ token }) => !token || token !== replacedToken)];
+  if (receipt.token) stored.requestToken.write(receipt.token);
 }
 
 /** @type {(form: HTMLFormElement, unit: string, receipt: Attempt["receipt"]) => void} */
@@ -244,18 +251,6 @@ actions.askForCall = (button) => {
   }
 };
 
-/** @param {string} activityId */
-function findReceiptFor(activityId) {
-  const receipts = stored.receipts.read() ?? [];
-  return receipts.find(({ dates: activityIds }) => activityIds.includes(activityId));
-}
-
-/** A listed activity has a tag, `data-signed-up="<its id>"`, which is shown once the visitor has sent its form. */
-function showSignedUpTags() {
-  const activityIds = stored.signedUp.read() ?? [];
-  for (const tag of findAll("[data-signed-up]")) tag.hidden = !activityIds.includes(tag.dataset.signedUp ?? "");
-}
-
 /** @param {Receipt} receipt */
 function renderReceipt(receipt) {
   const branchPageUrl = `${location.origin}${pageData.addresses.meet}/${receipt.unit}`;
@@ -267,18 +262,15 @@ function renderReceipt(receipt) {
 
 /** `updateValues` has just emptied the list. */
 function showReceipts() {
-  const receipts = stored.receipts.read() ?? [];
   for (const list of findAll("[data-receipts]")) list.append(...receipts.map(renderReceipt));
 }
 
-afterUpdate.push(showSignedUpTags, showReceipts);
+afterUpdate.push(showReceipts);
 
-/** On an activity's page, thanks a visitor who has signed up already, or else shows the form that suits them. */
-export function resumeSignup() {
-  const form = findForm("interest");
-  if (!form?.dataset.activity) return;
-  const receipt = findReceiptFor(form.dataset.activity);
-  if (receipt) thank(form, receipt.unit, receipt);
-  else updateValues({ isInvited: Boolean(readInvitationToken()) });
-  offerOwnSignup();
+/** On an activity's page, shows the form that suits the visitor. */
+export function chooseSignupForm() {
+  const activityId = findForm("interest")?.dataset.activity;
+  if (!activityId) return;
+  updateValues({ isInvited: Boolean(readInvitationToken()) });
+  offerOwnSignup(activityId);
 }

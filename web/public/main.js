@@ -11,7 +11,7 @@ import { noteInput } from "../api/unsaved.js";
 // `attempt` returns undefined instead of throwing, if the browser blocks storage.
 import { attempt, receiveVisitor } from "../api/visitor.js";
 import { resumeConfirming } from "./confirming.js";
-import { resumeSignup } from "./interest.js";
+import { chooseSignupForm } from "./interest.js";
 import {
   actions,
   afterUpdate,
@@ -121,8 +121,8 @@ function start() {
   receiveVisitor();
   showVisitor();
   showCarriedToast();
-  // The visitor may have signed up for this activity already, or be about to confirm a form with a mailed code.
-  resumeSignup();
+  chooseSignupForm();
+  // The visitor may be about to confirm a form with a mailed code.
   resumeConfirming();
   // Browser tests and the benchmark wait for this attribute.
   document.body.dataset.started = "";

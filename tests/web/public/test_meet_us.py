@@ -87,10 +87,6 @@ def test_activity_of_another_branch_names_its_town(page: Page, embedded: System)
     send(page)
     expect(page.locator("h1")).to_contain_text("Vi ses")
     expect(page.locator("[data-receipts]")).to_contain_text("Biblioteket, Luleå")
-    page.goto(f"/mot-oss/{BODEN}")
-    page.get_by_text(re.compile(r"Visa alla \d+ möten")).click()
-    expect(rows.filter(has_text="Fika 5").get_by_text("Anmälan skickad")).to_be_visible()
-    expect(rows.first.get_by_text("Anmälan skickad")).to_be_hidden()
 
 
 def lose_response(route: Route) -> None:
@@ -282,6 +278,9 @@ def test_signed_in_member_signs_up_without_typing(page: Page, embedded: System) 
 
     assert guest_count(embedded, activity_id) == 0
     assert member_count(embedded, activity_id) == 1
+    page.reload()
+    expect(page.get_by_text("Du är redan anmäld.")).to_be_visible()
+    expect(page.get_by_role("button", name="Jag kommer")).to_be_hidden()
 
 
 @pytest.mark.parametrize("known_as", ["members", "prospects"])

@@ -1,7 +1,6 @@
 /** The page of the link that deletes a visitor's request. */
 
 import { post } from "../../../api/client.js";
-import { signedUp } from "../../../api/visitor.js";
 import { t } from "../../../texts/public/index.js";
 /** @import { Content } from "../../../types.js" */
 import { html } from "../../../ui/html.js";
@@ -18,7 +17,6 @@ export function createRemovalView(onward) {
   const remove = () =>
     runMutation(async () => {
       await post("/membership/interest/withdraw", { body: { token }, token: null });
-      signedUp.write(null);
       isRemoved = true;
     });
   const buttons = html`${button(t("meet.remove"), remove, { variant: "primary", isDestructive: true })}${onward}`;

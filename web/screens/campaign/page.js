@@ -24,6 +24,7 @@ import { loadBranchNames, unitName } from "../../ui/unit_name.js";
 import { buildUrl, currentUrlWith } from "../../ui/url.js";
 import { createArea } from "./area_form.js";
 import { createCampaign } from "./campaigns/campaign_form.js";
+import { createBriefCampaignsCard } from "./campaigns/list.js";
 import { Canvass } from "./canvass.js";
 import { renderFigures } from "./figures.js";
 import { openAddressForm } from "./import/addresses.js";
@@ -53,6 +54,7 @@ export default function doorsScreen({ unit, query }) {
   const canvass = new Canvass(unit);
   const renderMap = createProgressMap(unit);
   const table = createAreaTable(unit, status);
+  const renderCampaigns = createBriefCampaignsCard(unit.code);
 
   return () => {
     const totals = totalsResource.value;
@@ -75,7 +77,7 @@ export default function doorsScreen({ unit, query }) {
     // A user who has just chosen a list should not have to scroll past the map to see it.
     const sections = hasChosenList ? [areaList, canvassAndMap] : [canvassAndMap, areaList];
     const totalsCard = totals?.areas ? renderTotalsCard(totals) : nothing;
-    return renderSectionPage({ actions, menuItems }, html`${sections}${totalsCard}`);
+    return renderSectionPage({ actions, menuItems }, html`${sections}${renderCampaigns()}${totalsCard}`);
   };
 }
 

@@ -67,6 +67,15 @@ export const formatTime = (when) => formatDate(when, { hour: "2-digit", minute: 
 export const formatInstant = (when) => `${formatDay(when)} ${formatTime(when)}`;
 
 /**
+ * `Sön 27 dec 18:00`
+ * @type {(when: string, hasTime: boolean) => string}
+ */
+export function formatShortStart(when, hasTime) {
+  const day = capitalise(formatDate(when, { weekday: "short", day: "numeric", month: "short" })).replaceAll(".", "");
+  return hasTime ? `${day} ${formatTime(when)}` : day;
+}
+
+/**
  * The day as the API and date fields write it: `2026-09-22`.
  * @param {When} when
  */

@@ -61,11 +61,12 @@ export const renderKindField = (fields, initialKind, unitCode) =>
  * @param {Fields} fields
  * @param {Initial} initial
  * @param {TimeValues} times
- * @param {{kindField?: Content, repeatFields?: () => Content}} onlyWhenNew Fields to place among the others. The
- *   repetition is rendered after the day, which it reads.
+ * @param {{kindField?: Content, dayNote?: () => Content, repeatFields?: () => Content}} onlyWhenNew Content to place
+ *   among the fields. The functions are called once the day is rendered, since they read it.
  */
-export function renderActivityFields(fields, initial, times, { kindField, repeatFields } = {}) {
-  const titleOptions = { value: initial.title };
+export function renderActivityFields(fields, initial, times, { kindField, dayNote, repeatFields } = {}) {
+  const titleField = fields.input("title", t("activities.what"), { value: initial.title });
+  const timeFields = renderTimeFields(fields, times);
   const capacityOptions = {
     type: "number",
     isOptional: true,
@@ -73,8 +74,8 @@ export function renderActivityFields(fields, initial, times, { kindField, repeat
     hint: fields.values.text("capacity") && fields.values.isChecked("open") && t("activities.guests_take_no_seat"),
   };
   return html`
-    ${fields.input("title", t("activities.what"), titleOptions)}${kindField}
-    ${renderTimeFields(fields, times)} ${repeatFields?.()} ${renderPlaceFields(fields, initial)}
+    ${titleField}${kindField}
+    ${dayNote?.()} ${timeFields} ${repeatFields?.()} ${renderPlaceFields(fields, initial)}
     ${fields.input("capacity", t("activities.seats"), capacityOptions)}
     ${renderDescriptionField(fields, initial)}
     ${renderAudienceFields(fields, initial)}`;

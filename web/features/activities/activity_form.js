@@ -94,9 +94,9 @@ export function planActivity(unit, { day, from, to, ...preset } = {}, period = E
       const templateField = renderTemplateField(fields, initial.template_id, templates.value ?? []);
       const onlyWhenNew = {
         kindField: renderKindField(fields, initial.kind, unit.code),
-        repeatFields:
-          () => html`${preset.entry_id && from && to ? renderEntryPeriod(fields.values.text("day"), from, to) : nothing}
-          ${renderRepeatFields(fields)}`,
+        dayNote: () =>
+          preset.entry_id && from && to ? renderEntryPeriod(fields.values.text("day"), from, to) : nothing,
+        repeatFields: () => renderRepeatFields(fields),
       };
       const { kind } = readFixed(fields.values, initial);
       return html`${templateField}${renderActivityFields(fields, { ...initial, kind }, times, onlyWhenNew)}

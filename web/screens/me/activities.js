@@ -22,7 +22,7 @@
 /** @import { Card } from "./cards.js" */
 import { getAll } from "../../api/client.js";
 import { leaderAndPartnerLines, withLeaders } from "../../features/activities/hosts.js";
-import { capitalise, formatDate, formatTime } from "../../texts/formats.js";
+import { capitalise, formatDate, formatShortStart, formatTime } from "../../texts/formats.js";
 import { coverTile } from "../../ui/cover.js";
 import { html, nothing } from "../../ui/html.js";
 import { card, dateBadge, emptyState, itemList } from "../../ui/layout.js";
@@ -142,13 +142,11 @@ function renderDescription(activity) {
  */
 export function shortRow(activity) {
   const { id, series_id, starts_at, all_day } = activity;
-  const date = formatDate(starts_at, { weekday: "short", day: "numeric", month: "short" });
-  const day = capitalise(date).replaceAll(".", "");
   const [leaderSeesName] = leaderSeesNameLines(activity);
   return {
     leading: coverTile(series_id ?? id, "messages-square"),
     title: renderTitle(activity),
-    description: all_day ? day : `${day} ${formatTime(starts_at)}`,
+    description: formatShortStart(starts_at, !all_day),
     below: leaderSeesName,
     trailing: renderSignupStatus(activity) ?? renderSignupButtons({ ...activity, hasSeriesButton: false }),
   };

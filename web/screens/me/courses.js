@@ -2,7 +2,7 @@
 
 import { get, post } from "../../api/client.js";
 import { describeWithoutDate, whenOf } from "../../features/courses/words.js";
-import { formatDay } from "../../texts/formats.js";
+import { formatDay, formatShortStart } from "../../texts/formats.js";
 import { coverTile } from "../../ui/cover.js";
 import { html, nothing } from "../../ui/html.js";
 import { icon } from "../../ui/icon.js";
@@ -34,15 +34,17 @@ export function createOwnSessionRowsBuilder() {
   return () => {
     const session = courses.value?.sessions.find(({ state }) => state);
     if (!session?.state) return [];
-    const { title, state } = session;
+    const { title, state, starts_at, starts_on } = session;
+    const description = starts_on ? formatShortStart(starts_at ?? starts_on, Boolean(starts_at)) : whenOf(session);
     const link = html`<a href="/me/calendar">${title}</a>`;
     const trailing = renderStateTag(state);
-    return [{ leading: coverTile(title, "graduation-cap"), title: link, description: whenOf(session), trailing }];
+    return [{ leading: coverTile(title, "graduation-cap"), title: link, description, trailing }];
   };
 }
 
 /** @param {NonNullable<Session["state"]>} state */
-const renderStateTag = (state) => tag(t(`courses.own.${state}`), state === "enrolled" ? "success" : "warning");
+const renderStateTag = (state) =>
+  state === "enrolled" ? tag(t("courses.own.enrolled"), "success", "check") : tag(t(`courses.own.${state}`), "warning");
 
 /**
  * A seat counts as an offer of training even after it is given up, unless it was a `mistake`.

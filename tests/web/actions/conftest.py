@@ -16,7 +16,7 @@ from tests.support.databases import clone_all_databases
 from tests.support.process import CACHED_FILES, SHARED, STORED_STATE
 from tests.web.actions.harness.installation import EMPTY, Installation
 from tests.web.actions.harness.listing import has_undo, list_actions
-from tests.web.actions.harness.trial import ONLY_UNDOS, Case, Trial
+from tests.web.actions.harness.trial import ONLY_RULE, Case, Trial
 from tests.web.actions.harness.user import TIMEOUT_MS, describe
 from tests.web.conftest import (
     DESK,
@@ -31,7 +31,7 @@ NETWORK = Path(__file__).parent / "harness/network.js"
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if ONLY_UNDOS:
+    if ONLY_RULE == "undo":
         markers = {item: item.get_closest_marker("action") for item in items}
         others = [item for item, marker in markers.items() if not (marker and _is_undone(marker))]
         config.hook.pytest_deselected(items=others)
@@ -69,7 +69,7 @@ def embedded(installation: Installation) -> Installation:
 def shared_page(browser: Browser, installation: Installation) -> Iterator[Page]:
     page = open_page(browser, site_of(installation))
     with page.context:
-        page.add_init_script(path=NETWORK)
+        page.context.add_init_script(path=NETWORK)
         page.set_default_timeout(TIMEOUT_MS)
         page.on("dialog", lambda question: question.accept())
         expect.set_options(timeout=TIMEOUT_MS)

@@ -93,9 +93,12 @@ def test_prospect_joins(trial, page, embedded):
     trial("/calls?list=prospects", fill, "Registrera", edit, no_again=LEFT_THE_LIST)
 
 
-def ask_to_remove(page, name, note):
-    open_person(page, name)
-    click(page, f"Ta bort: {note}")
+def try_removal(trial, page, name, note):
+    def fill():
+        open_person(page, name)
+        click(page, f"Ta bort: {note}")
+
+    trial("/calls", fill, "Ta bort", deselect=lambda: click(page, "Visa listan igen"))
 
 
 @pytest.fixture
@@ -113,17 +116,17 @@ def notes(page, embedded):
 
 @pytest.mark.action(f"{REMOVE}:button")
 def test_removing_a_call(trial, page, notes):
-    trial("/calls", lambda: ask_to_remove(page, "Nora", "Vi pratade"), "Ta bort")
+    try_removal(trial, page, "Nora", "Vi pratade")
 
 
 @pytest.mark.action(f"{REMOVE}:button3")
 def test_removing_a_task(trial, page, notes):
-    trial("/calls", lambda: ask_to_remove(page, "Nora", "Första sysslan: Koka kaffe"), "Ta bort")
+    try_removal(trial, page, "Nora", "Första sysslan: Koka kaffe")
 
 
 @pytest.mark.action(f"{REMOVE}:button4")
 def test_removing_a_mentor(trial, page, notes):
-    trial("/calls", lambda: ask_to_remove(page, "Nora", "Mentor: Maja Mentor"), "Ta bort")
+    try_removal(trial, page, "Nora", "Mentor: Maja Mentor")
 
 
 @pytest.mark.action(f"{REMOVE}:button")
@@ -132,7 +135,7 @@ def test_removing_a_call_to_a_prospect(trial, page, embedded):
     ask = {"asked_on": TODAY, "by": "1", "answer": "later"}
     create(embedded, "membership", f"/prospects/{prospect}/asks", ask)
     sign_in(page, embedded, "welcome_officer")
-    trial("/calls", lambda: ask_to_remove(page, "Pia", "Ring igen senare"), "Ta bort")
+    try_removal(trial, page, "Pia", "Ring igen senare")
 
 
 @pytest.mark.action(f"{REMOVE}:button2")
@@ -143,7 +146,7 @@ def test_withdrawing_an_offer(trial, page, embedded):
     offer = {"member_id": member, "session_id": session_id, "offered_on": TODAY}
     create(embedded, "training", "/offers", {"offers": [offer]})
     sign_in(page, embedded, "welcome_officer")
-    trial("/calls", lambda: ask_to_remove(page, "Nora", "Utbildning"), "Ta bort")
+    try_removal(trial, page, "Nora", "Utbildning")
 
 
 @pytest.mark.action("features/calls/person:discardAsSpam:button")

@@ -6,6 +6,7 @@ import pytest
 
 from infra.localisation.clock import now, rfc3339, today
 from tests.access.factories import Respondent
+from tests.web.actions.harness.reloading import THANKS
 from tests.web.conftest import sign_in
 from tests.web.controls import click, field, press, press_action
 from tests.web.menus import choose_more
@@ -196,7 +197,13 @@ def test_takedown(trial, page, consultation):
 @pytest.mark.action("screens/public/answer/consultation:createConsultationView:button")
 def test_answer_by_link(trial, page, embedded):
     url = answer_path(Respondent(embedded))
-    trial(url, lambda: press(page, "B"), "Skicka svaret", or_says="Det första svaret")
+    trial(
+        url,
+        lambda: press(page, "B"),
+        "Skicka svaret",
+        or_says="Det första svaret",
+        until_reload=THANKS,
+    )
 
 
 @pytest.mark.extended
@@ -211,7 +218,7 @@ def test_own_ballot(trial, page, embedded):
         for _ in STATEMENTS:
             press(page, "Håller med")
 
-    trial(url, fill, "Skicka mina svar", or_says="Det första svaret")
+    trial(url, fill, "Skicka mina svar", or_says="Det första svaret", until_reload=THANKS)
 
 
 @pytest.mark.extended
@@ -261,4 +268,6 @@ def test_panel_answer(trial, page, embedded):
     def edit():
         page.get_by_label("2", exact=True).first.check()
 
-    trial(mailed_path(embedded, member.email, "/svara#p="), fill, "Skicka", edit)
+    trial(
+        mailed_path(embedded, member.email, "/svara#p="), fill, "Skicka", edit, until_reload=THANKS
+    )

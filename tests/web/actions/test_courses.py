@@ -122,12 +122,12 @@ def test_cancelled_session(trial, page, url):
     trial(url, fill, "Ställ in", field(page, "Väder").check)
 
 
-def try_offer(trial, page, system, way, submit):
+def try_offer(trial, page, system, way, submit, names=("Alva", "Bo")):
     first, second = (plan_session(system, BRANCH, KIND, TITLE, days) for days in (7, 14))
     session = field(page, "Kurstillfälle")
 
     def fill():
-        for name in ("Alva", "Bo"):
+        for name in names:
             page.get_by_label(f"Välj {name} Sund").check()
         press(page, way)
         session.select_option(first)
@@ -148,6 +148,14 @@ def test_spoken_offers(trial, page, embedded, member_ids):
 @pytest.mark.action(COURSES + "offers:openOfferDialog:save", undo=False)
 def test_invitations(trial, page, embedded, member_ids):
     try_offer(trial, page, embedded, "Bjud in", "Bjud in 2 medlemmar")
+
+
+@pytest.mark.extended
+@pytest.mark.action(COURSES + "offers:openOfferDialog:save", undo=False)
+def test_invitations_that_skip_a_member(trial, page, embedded, member_ids):
+    add_member(embedded, BRANCH, "Cia Sund", email=None)
+    embedded.settle()
+    try_offer(trial, page, embedded, "Bjud in", "Bjud in 2 medlemmar", ("Alva", "Cia"))
 
 
 @pytest.mark.extended

@@ -221,6 +221,7 @@ def test_start_canvass(trial, page, embedded, has_campaign):
         no_again="The page offers a new code for the canvass that is on.",
         check=shown_code_works_or_a_new_one_is_offered,
         or_says="koden kom inte fram",
+        until_reload="Only the page that has made the secret code can show it again.",
     )
 
 

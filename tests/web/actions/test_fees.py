@@ -94,9 +94,15 @@ def test_undoing_an_ending(trial, page, embedded, debtor):
 
 
 @pytest.mark.action(f"{FEES}fee_system:openEndMembershipsForm:save")
-def test_ending_the_missing(trial, page, embedded, uploader):
-    for number, name in enumerate(("Dag Ek", "Gun Gran", "Finn Fur"), 17):
+@pytest.mark.parametrize("skips_officer", [False, True], ids=["all", "but an officer"])
+def test_ending_the_missing(trial, page, embedded, uploader, skips_officer):
+    *_, last_id = (
         add_member(embedded, "1280", name, joined_on="2020-01-01", member_number=str(number))
+        for number, name in enumerate(("Dag Ek", "Gun Gran", "Finn Fur"), 17)
+    )
+    if skips_officer:
+        role = {"member_id": last_id, "unit": "1280", "role": "registrar"}
+        create(embedded, "membership", "/roles", {**role, "started_on": str(today())})
     import_id = uploader.upload(f"Medlemsnr;Betald till\n17;{YEAR}-12-31".encode(), "1280")
     uploader.preview(import_id)
     uploader.call("POST", f"/{import_id}/apply", {"is_complete": True})

@@ -14,6 +14,7 @@ from tests.support.secret_mail import (
     signature_link_sent_to,
     subscription_token_sent_to,
 )
+from tests.web.actions.harness.reloading import THANKS
 from tests.web.conftest import sign_in
 from tests.web.controls import click, press
 from tests.web.menus import choose_more
@@ -82,12 +83,13 @@ def test_cancelled_mailing(trial, page, scheduled):
 
 @pytest.mark.extended
 @pytest.mark.action("screens/mailings/mailing:stopSending:button")
-def test_stopped_mailing(trial, page, scheduled):
+def test_stopped_mailing(trial, page, scheduled, request):
     # A mailing that had started would be finished before the page has loaded.
     def as_started(route):
         route.fulfill(json=route.fetch().json() | {"send_at": None})
 
-    page.route(f"**/mail/messages/{scheduled.rpartition('/')[2]}", as_started)
+    page.context.route(f"**/mail/messages/{scheduled.rpartition('/')[2]}", as_started)
+    request.addfinalizer(page.context.unroute_all)
     trial(scheduled, lambda: press(page, "Stoppa utskicket"), "Stoppa utskicket")
 
 
@@ -142,7 +144,12 @@ def test_preference_by_link(trial, page, unsubscribe_link):
 @pytest.mark.action(f"{LINKS}/subscription:createSubscriptionView.confirm:button")
 def test_subscription(trial, embedded):
     show_interest(embedded, wants_mail=True)
-    trial(f"/mot-oss/1280#m={subscription_token_sent_to(embedded, EMAIL)}", None, "Ja, mejla mig")
+    trial(
+        f"/mot-oss/1280#m={subscription_token_sent_to(embedded, EMAIL)}",
+        None,
+        "Ja, mejla mig",
+        until_reload=THANKS,
+    )
 
 
 @pytest.mark.extended
@@ -160,13 +167,23 @@ def test_withdrawn_consent(trial, embedded):
     create(embedded, "membership", "/interest/confirm", {"subscription_token": token})
     send_mailing(embedded, member_list="prospects")
     embedded.settle()
-    trial(mailed_path(embedded, EMAIL, "/avregistrera#k="), None, "Radera mina uppgifter")
+    trial(
+        mailed_path(embedded, EMAIL, "/avregistrera#k="),
+        None,
+        "Radera mina uppgifter",
+        until_reload=THANKS,
+    )
 
 
 @pytest.mark.extended
 @pytest.mark.action(f"{LINKS}/removal:createRemovalView.remove:button")
 def test_removed_interest(trial, embedded):
-    trial(f"/mot-oss/1280#w={show_interest(embedded)}", None, "Ta bort mina uppgifter")
+    trial(
+        f"/mot-oss/1280#w={show_interest(embedded)}",
+        None,
+        "Ta bort mina uppgifter",
+        until_reload=THANKS,
+    )
 
 
 @pytest.mark.extended

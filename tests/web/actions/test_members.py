@@ -310,4 +310,35 @@ def test_invitation(trial, page, embedded):
         press(page, "Bjud in till möte")
         page.get_by_label("Kafé").check()
 
-    trial("/members", fill, "Bjud in 1 medlem", page.get_by_label("Debatt").check)
+    trial(
+        "/members",
+        fill,
+        "Bjud in 1 medlem",
+        page.get_by_label("Debatt").check,
+        deselect=lambda: press(page, "Avmarkera"),
+    )
+
+
+@pytest.mark.extended
+@pytest.mark.action("features/members/invite:invite:save")
+def test_invitation_that_skips_a_member(trial, page, embedded):
+    add_member(embedded, "1280", "Siv Ek", email=EMAIL)
+    add_member(embedded, "1280", "Ulf Ek", email=None)
+    plan_activity(embedded, "1280", "Kafé")
+    sign_in(page, embedded)
+
+    def fill():
+        for name in ("Siv Ek", "Ulf Ek"):
+            page.get_by_label(f"Välj {name}").check()
+        press(page, "Bjud in till möte")
+        page.get_by_label("Kafé").check()
+
+    tried = "`test_invitation` tries that."
+    trial(
+        "/members",
+        fill,
+        "Bjud in 2 medlemmar",
+        no_edit=tried,
+        no_again=tried,
+        deselect=lambda: press(page, "Avmarkera"),
+    )

@@ -8,6 +8,7 @@ from infra.localisation.clock import now, rfc3339, today
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, ok
 from tests.support.secret_mail import address_code_sent_to
+from tests.web.actions.harness.reloading import THANKS
 from tests.web.conftest import add_authenticator, sign_in
 from tests.web.controls import field, press, press_action
 from tests.web.steps.members import create
@@ -48,7 +49,13 @@ def test_contact_details(trial, page, member):
         page.locator("[name=interests]").first.uncheck()
         page.locator("[name=interests]").last.check()
 
-    trial(DETAILS, fill, "Spara", edit)
+    trial(
+        DETAILS,
+        fill,
+        "Spara",
+        edit,
+        until_reload="The advice to ask for a transfer is given once, when the town changes.",
+    )
 
 
 @pytest.mark.action(f"{ME}/details:changeBackground:change")
@@ -101,6 +108,7 @@ def test_new_address(trial, page, embedded, role):
         no_edit="Only one code is right.",
         or_says="adressen kan redan vara bytt",
         never_lost=SIGN_OUT,
+        until_reload=THANKS,
     )
 
 
@@ -127,7 +135,13 @@ def test_union_contact(trial, member):
 
 @pytest.mark.action(f"{ME}/membership:leaveParty:button")
 def test_leaving(trial, page, member):
-    trial(DETAILS, lambda: press(page, "Gå ur partiet"), "Gå ur partiet", never_lost=SIGN_OUT)
+    trial(
+        DETAILS,
+        lambda: press(page, "Gå ur partiet"),
+        "Gå ur partiet",
+        never_lost=SIGN_OUT,
+        until_reload=THANKS,
+    )
 
 
 @pytest.mark.action(f"{ME}/sign_ins:createPasskeysCard:button")

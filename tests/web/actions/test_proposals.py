@@ -95,7 +95,13 @@ def test_joining(trial, page, proposals):
         press(page, "Slå ihop dubbletter")
         field(page, BUSES).check()
 
-    trial(INBOX, fill, "Slå ihop", lambda: field(page, BENCHES).check())
+    trial(
+        INBOX,
+        fill,
+        "Slå ihop",
+        lambda: field(page, BENCHES).check(),
+        deselect=page.get_by_label("Välj alla som visas").uncheck,
+    )
 
 
 @pytest.mark.action(f"{OUTCOMES}:separateDuplicates:button")

@@ -10,6 +10,7 @@ from tests.web.actions.harness.comparison import Changes, Comparison
 from tests.web.actions.harness.installation import Installation
 from tests.web.actions.harness.left_out import AFTER_UNDO, ALWAYS, HISTORY
 from tests.web.actions.harness.listing import Action, riding_on
+from tests.web.actions.harness.reloading import differences_from_reload
 from tests.web.actions.harness.remains import shown_remains, stored_remains
 from tests.web.actions.harness.user import (
     LOST_REQUEST,
@@ -21,8 +22,8 @@ from tests.web.actions.harness.user import (
     View,
 )
 
-ONLY_UNDOS = os.getenv("RULES") == "undo"
-"""Whether to leave out the disturbances, and the cases that have no undo."""
+ONLY_RULE = os.getenv("RULES")
+"""Either "undo" or "reload" leaves out the other rule, and the disturbances."""
 
 START = "start"
 BEFORE_PRESS = "before-press"
@@ -70,6 +71,10 @@ class Case:
     """Why the screen has new lines after the undo, for example because it shows a log."""
     remaining: Mapping[str, str] = field(default_factory=dict)
     """What else the undo leaves on purpose, and why, as in `left_out.AFTER_UNDO`."""
+    deselect: Step = _nothing
+    """Ends a search or a selection that outlasts the action, but not a reload."""
+    until_reload: str = ""
+    """Why the screen differs from a reloaded one, for example because it shows a secret once."""
 
 
 @dataclass(frozen=True)
@@ -105,7 +110,7 @@ class Trial:
         is_form = self._action.kind != "button"
         assert not is_form or self._case.edit or self._case.no_edit, "A form's case needs `edit`."
         done, undone = self._run_undisturbed()
-        if ONLY_UNDOS:
+        if ONLY_RULE:
             return
         self._run_with_losses(done, undone)
         if self._may_count_second_tap:
@@ -123,7 +128,11 @@ class Trial:
         self._is_switch = self._user.is_at_switch
         self._expect_success(done, self._action.routes)
         assert self._differences(Outcome(done.view, {}), done), f"Nothing is stored.\n{done.view}"
+        if ONLY_RULE != "undo":
+            self._expect_same_after_reload(done.view)
         self._case.check()
+        if ONLY_RULE == "reload":
+            return done, None
         if not self._has_undo:
             is_unclaimed = UNDO in done.view.buttons and self._undo_routes
             assert not is_unclaimed, "The page offers an undo, so remove `undo=False`."
@@ -279,6 +288,15 @@ class Trial:
         assert is_claimed, f"{what} performs another action than {routes}.\n{outcome.view}"
         is_accepted = outcome.view.writes[-1].get("status") in range(200, 300)
         assert is_accepted, f"{what} fails.\n{outcome.view}"
+
+    def _expect_same_after_reload(self, view: View) -> None:
+        __tracebackhide__ = True
+        if self._case.until_reload:
+            return
+        self._case.deselect()
+        if differences := differences_from_reload(self._page):
+            lines = [f"  {line}" for line in differences]
+            raise AssertionError("\n".join(["A reload changes the screen:", *lines, str(view)]))
 
     def _expect_no_remains(self, screen_before: str, view: View) -> None:
         __tracebackhide__ = True

@@ -45,6 +45,7 @@ NOT_REPEATED = {
     """,
     "it gives something, or gives it back": """
         approve_application confirm_joining_form confirm_subscription confirm_signature
+        confirm_guest_signup
         confirm_member rejoin reinstate void_departure void_departures undo_ended_lapses
         remove_member_bounce remove_prospect_bounce take_task nominate invite_to_wave
         restore_activity restore_completion reopen_area reopen_support_agreement

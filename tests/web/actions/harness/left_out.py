@@ -65,6 +65,7 @@ LOGS = {
     "metrics.target_change": "It is the log of the targets.",
     "campaign.activity_edit": "It is the last day's log of edits, which only an undo reads.",
     "campaign.consultation_statement.sender": "It says who wrote the row last, as the log does.",
+    "campaign.consultation_statement.digest": "It recognises a repetition of the undo's request.",
     "membership.import_memory": "It remembers how an officer reads a file, for the next attempt.",
     "mail.mailbox": "Mail that has gone cannot be taken back.",
     "mail.message where is_prepared": "Its deliveries are compared.",

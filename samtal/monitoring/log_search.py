@@ -48,7 +48,8 @@ class LogSearch:
 
     def take(self) -> list[Line]:
         """Return the newly found lines. A summary has only the totals that concern the ids."""
-        lines, self.found = self.found, []
+        lines = self.found
+        self.found = []
         return [
             line
             if self.is_of_request(line) or not line.get("totals")

@@ -83,7 +83,8 @@ def test_restored_date_has_followed_its_series(session: Session, dates: list[Act
 
     restore_activity(session, dates[2])
 
-    assert (dates[2].place, dates[2].ends_at) == ("Skolan", later_end)
+    assert dates[2].place == "Skolan"
+    assert dates[2].ends_at == later_end
 
 
 def test_corrected_form_is_undone_whole(session: Session, dates: list[Activity]) -> None:

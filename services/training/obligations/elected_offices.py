@@ -85,11 +85,9 @@ def store_offices(
 
 def _lock_with_survivors(session: Session, members: set[UUID]) -> Mapping[UUID, UUID]:
     """Lock the members and any whom they were merged into. Return each member's id after merges."""
-    # Lock before reading the merges, so that no merge of these members can commit in between.
-    create_and_lock_members(session, members)
+    # One statement keeps the id order. Handlers take turns, so no merge can commit in between.
     current_ids = resolve_merged_ids(session, members)
-    survivors = set(current_ids.values()) - members
-    create_and_lock_members(session, survivors)
+    create_and_lock_members(session, {*members, *current_ids.values()})
     return current_ids
 
 

@@ -43,9 +43,9 @@ def store_mailed_offers(
     yet known to be owed one, because the `member_joined` event may arrive later.
     """
     members = {event.data.member_id for event in events}
-    create_and_lock_members(session, members)
+    # One statement keeps the id order. Handlers take turns, so no merge can commit in between.
     current_ids = resolve_merged_ids(session, members)
-    create_and_lock_members(session, set(current_ids.values()) - members)
+    create_and_lock_members(session, {*members, *current_ids.values()})
     offered = lock_offered_sessions(session, {event.data.session_id for event in events})
     offers = [_offer(event.data, offered) for event in events if event.data.session_id in offered]
     insert_ignore(session, Offer, [offer for offer in offers if offer.kind in OBLIGATION_KINDS])
